@@ -13,6 +13,7 @@
 #include "ns3/name-list.h"
 #include "ns3/names.h"
 #include "ns3/node-group.h"
+#include "ns3/peer-list.h"
 #include "ns3/pem-encoding.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
@@ -814,8 +815,8 @@ void
 FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks)
 {
     const auto orderers = GetEndpoints("orderer", FabricOrderer::PORT);
-    const auto peers = GetEndpoints("peer", FabricPeer::PORT);
-    for (std::size_t number = 0; number < peers.size(); ++number)
+    const auto peers = std::make_shared<const PeerList>(GetEndpoints("peer", FabricPeer::PORT));
+    for (std::size_t number = 0; number < peers->GetAll().size(); ++number)
     {
         const auto& participant = m_participants[orderers.size() + number];
         auto peer = m_peerFactory.Create<FabricPeer>();
@@ -827,9 +828,7 @@ FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks)
         peer->SetEnvironment(participant.environment);
         peer->SetChaincodeProcess(participant.chaincode);
         peer->SetOrderers(orderers);
-        auto others = peers;
-        others.erase(others.begin() + number);
-        peer->SetPeers(std::move(others));
+        peer->SharePeers(peers);
         for (std::size_t i = 0; i < blocks.size(); ++i)
         {
             if (m_consortium->IsMember(participant.organization, m_settings.channels[i]))

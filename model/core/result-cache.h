@@ -56,14 +56,15 @@ class ResultCache
     }
 
     /// The same, but it keeps the storage of @p bytes instead of a copy.
-    const Result& Keep(const SharedBytes& bytes, Result result)
+    /// @param held [B] that @p result holds, if they are to count towards the limit
+    const Result& Keep(const SharedBytes& bytes, Result result, std::size_t held = 0)
     {
-        if (m_size + bytes.GetSize() > m_limit)
+        if (m_size + bytes.GetSize() + held > m_limit)
         {
             m_results.clear();
             m_size = 0;
         }
-        m_size += bytes.GetSize();
+        m_size += bytes.GetSize() + held;
         const auto stored = bytes.GetZeroTail() > 0 ? bytes.Detach() : bytes;
         m_results.erase(View(stored));
         return m_results.emplace(View(stored), Entry{stored, std::move(result)}).first->second.result;

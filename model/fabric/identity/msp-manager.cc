@@ -14,9 +14,10 @@
 #include "ns3/fabric-message.h"
 #include "ns3/openssl-crypto.h"
 #include "ns3/pem-encoding.h"
-#include "ns3/protobuf-coding.h"
 #include "ns3/result-cache.h"
 
+#include <algorithm>
+#include <map>
 #include <utility>
 
 namespace ns3
@@ -27,36 +28,106 @@ namespace iotledger
 namespace
 {
 
-/// @return whether one of @p roots, which @p trust holds, has issued @p certificate.
-/// @param time [s] since 1970-01-01 UTC; it follows from the certificate
-bool
-IsIssuedBy(const SharedBytes& certificate,
-           const std::vector<SharedBytes>& roots,
-           const CertificateTrust& trust,
-           int64_t time)
+/// A signature that has been verified, apart from its own bytes.
+struct SignatureVerdict
 {
-    // Every node asks this about every identity that it meets, and all get the same answer.
-    constexpr std::size_t LIMIT = 1 << 22; // [B] about 3,000 identities
-    static ResultCache<bool> answers(LIMIT);
-    ProtobufWriter writer;
-    for (const auto& root : roots)
+    SharedBytes publicKey;
+    SharedBytes data;
+    bool isModelled; //!< the execution that verified it
+    bool isRight;
+};
+
+bool
+IsRightSignature(const SharedBytes& publicKey,
+                 const SharedBytes& data,
+                 const SharedBytes& signature,
+                 bool isVerified,
+                 Crypto& crypto)
+{
+    if (!isVerified && crypto.IsModelled()) // it is no placeholder: a real program may have made it
     {
-        writer.Bytes(1, root);
+        isVerified = OpensslCrypto(crypto.GetRandomBytes()).EcdsaVerify(publicKey, data, signature);
     }
-    const auto question = writer.Bytes(2, certificate).Take().ToString();
-    if (const bool* known = answers.Find(question))
-    {
-        return *known;
-    }
-    const auto verdict = JudgeCertificates({certificate},
-                                           trust,
-                                           CertificatePurpose::CLIENT_AUTHENTICATION,
-                                           "",
-                                           time);
-    return answers.Keep(question, verdict == CertificateVerdict::VALID);
+    const auto numbers = EcdsaSignature::Decode(signature);
+    return isVerified && numbers && numbers->HasLowS();
 }
 
 } // namespace
+
+/// The organisations of a channel, and the valid identities that any node has met. All nodes with
+/// the same definitions come to the same verdicts, so the simulator judges an identity once.
+class MspManager::Organizations
+{
+  public:
+    struct Judged
+    {
+        Identity identity; //!< null unless valid
+        MspVerdict verdict;
+        std::string cacheKey{}; //!< short, and unique among the valid identities
+    };
+
+    static std::shared_ptr<Organizations> Share(std::vector<MspDefinition> definitions)
+    {
+        static std::vector<std::weak_ptr<Organizations>> inUse;
+        const auto isGone = [](const auto& organizations) { return organizations.expired(); };
+        inUse.erase(std::remove_if(inUse.begin(), inUse.end(), isGone), inUse.end());
+        for (const auto& organizations : inUse)
+        {
+            if (auto known = organizations.lock(); known->m_definitions == definitions)
+            {
+                return known;
+            }
+        }
+        auto made = std::make_shared<Organizations>(std::move(definitions));
+        inUse.push_back(made);
+        return made;
+    }
+
+    explicit Organizations(std::vector<MspDefinition> definitions)
+        : m_definitions(std::move(definitions))
+    {
+        for (const auto& definition : m_definitions)
+        {
+            m_msps.emplace(definition.id, Msp{definition, CertificateTrust(definition.roots)});
+        }
+    }
+
+    bool Has(const std::string& mspId) const
+    {
+        return m_msps.count(mspId) > 0;
+    }
+
+    Judged Find(const SharedBytes& serialized)
+    {
+        if (const auto* known = m_valid.Find(serialized))
+        {
+            return *known;
+        }
+        const auto bytes = serialized.Detach();
+        auto judged = Judge(bytes);
+        if (!judged.identity)
+        {
+            return judged; // it is not kept, since anyone could fill the memory with such ones
+        }
+        judged.cacheKey = std::to_string(m_count++);
+        return m_valid.Keep(bytes, std::move(judged));
+    }
+
+  private:
+    /// An organisation's definition, and what its certificates are judged by.
+    struct Msp
+    {
+        const MspDefinition& definition;
+        CertificateTrust trust;
+    };
+
+    Judged Judge(const SharedBytes& serialized) const;
+
+    const std::vector<MspDefinition> m_definitions;
+    std::map<std::string, Msp> m_msps;     //!< by id
+    ResultCache<Judged> m_valid{SIZE_MAX}; //!< by SerializedIdentity
+    uint64_t m_count{0};                   //!< of the valid identities
+};
 
 MspManager::MspManager(std::vector<MspDefinition> definitions)
 {
@@ -66,25 +137,18 @@ MspManager::MspManager(std::vector<MspDefinition> definitions)
 void
 MspManager::SetDefinitions(std::vector<MspDefinition> definitions)
 {
-    m_msps.clear();
-    m_judged.clear();
+    m_organizations = Organizations::Share(std::move(definitions));
     m_cache.Clear();
-    for (auto& definition : definitions)
-    {
-        const CertificateTrust trust(definition.roots);
-        auto id = definition.id;
-        m_msps.emplace(std::move(id), Msp{std::move(definition), trust});
-    }
 }
 
 bool
 MspManager::HasMsp(const std::string& mspId) const
 {
-    return m_msps.count(mspId) > 0;
+    return m_organizations->Has(mspId);
 }
 
-MspManager::Judged
-MspManager::Judge(const SharedBytes& serialized) const
+MspManager::Organizations::Judged
+MspManager::Organizations::Judge(const SharedBytes& serialized) const
 {
     fabric::SerializedIdentity message;
     if (!DecodeMessage(message, serialized))
@@ -105,7 +169,9 @@ MspManager::Judge(const SharedBytes& serialized) const
     // The chain is judged as of the second after the certificate's notBefore, so that it never
     // counts as expired: msp/mspimpl.go, getValidityOptsForCert.
     const auto& [definition, trust] = msp->second;
-    if (!IsIssuedBy(*certificate, definition.roots, trust, fields->notBefore + 1))
+    const auto purpose = CertificatePurpose::CLIENT_AUTHENTICATION;
+    if (JudgeCertificates({*certificate}, trust, purpose, "", fields->notBefore + 1) !=
+        CertificateVerdict::VALID)
     {
         return {nullptr, MspVerdict::UNKNOWN_AUTHORITY};
     }
@@ -124,30 +190,18 @@ MspManager::Judge(const SharedBytes& serialized) const
 MspManager::Identity
 MspManager::Deserialize(const SharedBytes& serialized, int64_t epoch, MspJudgement* judgement)
 {
-    const auto key = serialized.ToString();
-    auto judged = m_judged.find(key);
-    if (judged == m_judged.end())
+    auto [identity, verdict, cacheKey] = m_organizations->Find(serialized);
+    const bool isCached = identity && m_cache.Touch(cacheKey);
+    if (identity && epoch != NO_TIME && epoch >= identity->GetNotAfter())
     {
-        auto found = Judge(serialized);
-        if (!found.identity)
-        {
-            // Invalid identities are not kept, since anyone could fill the memory with them.
-            if (judgement != nullptr)
-            {
-                *judgement = {found.verdict, false};
-            }
-            return nullptr;
-        }
-        judged = m_judged.emplace(key, std::move(found)).first;
+        identity = nullptr;
+        verdict = MspVerdict::EXPIRED;
     }
-    const auto isCached = m_cache.Touch(key);
-    const auto& identity = judged->second.identity;
-    const auto isExpired = epoch != NO_TIME && epoch >= identity->GetNotAfter();
     if (judgement != nullptr)
     {
-        *judgement = {isExpired ? MspVerdict::EXPIRED : MspVerdict::VALID, isCached};
+        *judgement = {verdict, isCached};
     }
-    return isExpired ? nullptr : identity;
+    return identity;
 }
 
 Time
@@ -168,15 +222,21 @@ MspManager::Verify(const FabricIdentity& identity,
                    const SharedBytes& signature,
                    Crypto& crypto)
 {
-    auto verified = crypto.EcdsaVerify(identity.GetPublicKey(), data, signature);
-    if (!verified.value &&
-        crypto.IsModelled()) // it is no placeholder: a real program may have made it
+    // Every peer verifies the signatures of a transaction, and all come to the same verdict.
+    constexpr std::size_t LIMIT = 16 << 20; // [B] with the signed data
+    static ResultCache<SignatureVerdict> verdicts(LIMIT);
+    const auto& publicKey = identity.GetPublicKey();
+    const auto* known = verdicts.Find(signature);
+    if (known && known->isModelled == crypto.IsModelled() && known->publicKey == publicKey &&
+        known->data == data)
     {
-        verified.value = OpensslCrypto(crypto.GetRandomBytes())
-                             .EcdsaVerify(identity.GetPublicKey(), data, signature);
+        return {known->isRight,
+                crypto.DrawSignatureCost(CryptoOperation::ECDSA_P256_VERIFY, data.GetSize())};
     }
-    const auto numbers = EcdsaSignature::Decode(signature);
-    return {verified.value && numbers && numbers->HasLowS(), verified.cost};
+    const auto verified = crypto.EcdsaVerify(publicKey, data, signature);
+    const bool isRight = IsRightSignature(publicKey, data, signature, verified.value, crypto);
+    verdicts.Keep(signature, {publicKey, data, crypto.IsModelled(), isRight}, data.GetSize());
+    return {isRight, verified.cost};
 }
 
 SecondChanceCache::SecondChanceCache(std::size_t size)

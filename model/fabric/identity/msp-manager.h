@@ -14,7 +14,6 @@
 
 #include <cstddef>
 #include <limits>
-#include <map>
 #include <memory>
 #include <string>
 #include <unordered_map>
@@ -132,24 +131,10 @@ class MspManager
     bool HasMsp(const std::string& mspId) const;
 
   private:
-    struct Judged
-    {
-        Identity identity; //!< null unless valid
-        MspVerdict verdict;
-    };
+    class Organizations;
 
-    Judged Judge(const SharedBytes& serialized) const;
-
-    /// An organisation's definition, and what its certificates are judged by.
-    struct Msp
-    {
-        MspDefinition definition;
-        CertificateTrust trust;
-    };
-
-    std::map<std::string, Msp> m_msps;                //!< by id
-    std::unordered_map<std::string, Judged> m_judged; //!< by SerializedIdentity; saves run time
-    SecondChanceCache m_cache{CACHE_SIZE}; //!< decides which judgements cost simulated time
+    std::shared_ptr<Organizations> m_organizations; //!< shared by the nodes that have the same
+    SecondChanceCache m_cache{CACHE_SIZE};          //!< decides which judgements cost simulated time
 };
 
 } // namespace iotledger

@@ -9,8 +9,6 @@
 #include "fabric-common.pb.h"
 #include "private-write-set.h"
 
-#include "ns3/ordered-envelope.h"
-
 #include <utility>
 
 namespace ns3
@@ -25,16 +23,15 @@ BlockJudge::BlockJudge(const StateDatabase& state, const BlockStore& blocks)
 }
 
 FabricLedger::Commit
-BlockJudge::Judge(const fabric::Block& block, const std::vector<uint8_t>& codes)
+BlockJudge::Judge(const DecodedBlock& block, const std::vector<uint8_t>& codes)
 {
     FabricLedger::Commit commit;
-    commit.number = block.header().number();
+    commit.number = block.GetNumber();
     commit.codes.resize(codes.size());
     commit.txIds.resize(codes.size());
     for (uint32_t i = 0; i < codes.size(); i++)
     {
-        const auto& envelope = block.data().data(static_cast<int>(i));
-        commit.codes[i] = JudgeTransaction(envelope, i, codes[i], commit);
+        commit.codes[i] = JudgeTransaction(block.GetTransactions()[i], i, codes[i], commit);
         commit.validTransactions += commit.codes[i] == fabric::VALID;
     }
     for (const auto& [name, entries] : m_validator.GetUpdates().GetNamespaces())
@@ -50,12 +47,12 @@ BlockJudge::Judge(const fabric::Block& block, const std::vector<uint8_t>& codes)
 }
 
 uint8_t
-BlockJudge::JudgeTransaction(const std::string& envelope,
+BlockJudge::JudgeTransaction(const DecodedBlock::Transaction& transaction,
                              uint32_t index,
                              uint8_t code,
                              FabricLedger::Commit& commit)
 {
-    const auto header = ReadEnvelopeHeader(envelope);
+    const auto& header = transaction.header;
     auto& txId = commit.txIds[index];
     txId = header ? header->txId : std::string_view();
     if (code != fabric::VALID && code != fabric::NOT_VALIDATED)
@@ -70,26 +67,23 @@ BlockJudge::JudgeTransaction(const std::string& envelope,
     {
         return fabric::VALID;
     }
-    if (!txId.empty() && (m_blocks.FindTransaction(txId) || !m_txIds.insert(txId).second))
+    if (!txId.empty() && (m_blocks.FindTransaction(txId) || !m_txIds.insert(header->txId).second))
     {
         return fabric::DUPLICATE_TXID;
     }
-    const auto action = FindActionPayload(envelope);
-    if (!action || action->empty())
+    if (!transaction.hasAction)
     {
         return fabric::NIL_TXACTION;
     }
-    const auto results = FindResults(envelope);
-    auto reads = results ? TxReadWrites::Decode(*results) : std::nullopt;
-    if (!reads)
+    if (!transaction.results)
     {
         return fabric::INVALID_OTHER_REASON;
     }
-    return JudgeResults(std::move(*reads), index, commit);
+    return JudgeResults(*transaction.results, index, commit);
 }
 
 uint8_t
-BlockJudge::JudgeResults(TxReadWrites reads, uint32_t index, FabricLedger::Commit& commit)
+BlockJudge::JudgeResults(const TxReadWrites& reads, uint32_t index, FabricLedger::Commit& commit)
 {
     for (const auto& entry : reads.namespaces)
     {
@@ -114,7 +108,7 @@ BlockJudge::JudgeResults(TxReadWrites reads, uint32_t index, FabricLedger::Commi
             m_writes.push_back({index, entry.name, write.key()});
         }
     }
-    m_validator.Accept(std::move(reads), {commit.number, index});
+    m_validator.Accept(reads, {commit.number, index});
     return fabric::VALID;
 }
 

@@ -7,11 +7,12 @@
 #ifndef BLOCK_JUDGE_H
 #define BLOCK_JUDGE_H
 
+#include "decoded-block.h"
 #include "mvcc-validator.h"
 
 #include "ns3/fabric-ledger.h"
 
-#include <string>
+#include <string_view>
 #include <unordered_set>
 #include <vector>
 
@@ -30,32 +31,32 @@ namespace iotledger
 class BlockJudge
 {
   public:
-    /// A write of a valid transaction, for the history.
+    /// A write of a valid transaction, for the history. It points into the block.
     struct Write
     {
         uint32_t transaction; //!< index in the block
-        std::string name;
-        std::string key;
+        std::string_view name;
+        std::string_view key;
     };
 
     BlockJudge(const StateDatabase& state, const BlockStore& blocks);
 
     /// @return the verdicts and counts, without those that follow from storing the block
-    FabricLedger::Commit Judge(const fabric::Block& block, const std::vector<uint8_t>& codes);
+    FabricLedger::Commit Judge(const DecodedBlock& block, const std::vector<uint8_t>& codes);
 
     const std::vector<Write>& GetWrites() const;
     StateUpdates TakeUpdates();
 
   private:
-    uint8_t JudgeTransaction(const std::string& envelope,
+    uint8_t JudgeTransaction(const DecodedBlock::Transaction& transaction,
                              uint32_t index,
                              uint8_t code,
                              FabricLedger::Commit& commit);
-    uint8_t JudgeResults(TxReadWrites reads, uint32_t index, FabricLedger::Commit& commit);
+    uint8_t JudgeResults(const TxReadWrites& reads, uint32_t index, FabricLedger::Commit& commit);
 
     const BlockStore& m_blocks;
     MvccValidator m_validator;
-    std::unordered_set<std::string> m_txIds; //!< of this block's transactions so far
+    std::unordered_set<std::string_view> m_txIds; //!< of this block's transactions so far
     std::vector<Write> m_writes;
 };
 

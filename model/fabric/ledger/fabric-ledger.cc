@@ -7,12 +7,11 @@
 #include "fabric-ledger.h"
 
 #include "block-judge.h"
+#include "decoded-block.h"
 #include "fabric-common.pb.h"
 #include "mvcc-validator.h"
 
 #include "ns3/assert.h"
-#include "ns3/block-hash.h"
-#include "ns3/fabric-message.h"
 #include "ns3/ordered-envelope.h"
 #include "ns3/state-updates.h"
 
@@ -53,13 +52,20 @@ FabricLedger::IsNext(const fabric::Block& block) const
 FabricLedger::Commit
 FabricLedger::CommitBlock(fabric::Block&& block, const std::vector<uint8_t>& codes)
 {
-    NS_ASSERT_MSG(IsNext(block), "block " << block.header().number() << " is not the next one");
-    NS_ASSERT_MSG(codes.size() == static_cast<std::size_t>(block.data().data_size()),
+    return CommitBlock(DecodedBlock(std::move(block), SharedBytes()), codes);
+}
+
+FabricLedger::Commit
+FabricLedger::CommitBlock(const DecodedBlock& block, const std::vector<uint8_t>& codes)
+{
+    NS_ASSERT_MSG(IsNext(block.Get()), "block " << block.GetNumber() << " is not the next one");
+    NS_ASSERT_MSG(codes.size() == block.GetTransactions().size(),
                   "verdicts of " << codes.size() << " transactions");
     BlockJudge judge(m_state, m_blocks);
     auto commit = judge.Judge(block, codes);
     auto updates = judge.TakeUpdates();
-    WriteMetadata(block, commit.codes, updates.Encode());
+    const auto stored = block.Store({commit.codes, updates.Encode(), m_commitHash});
+    m_commitHash = stored.commitHash;
     if (m_settings.isHistoryEnabled)
     {
         for (const auto& write : judge.GetWrites())
@@ -68,7 +74,8 @@ FabricLedger::CommitBlock(fabric::Block&& block, const std::vector<uint8_t>& cod
         }
         commit.historyWrites = judge.GetWrites().size();
     }
-    commit.blockBytes = Append(block, commit);
+    commit.blockBytes = stored.bytes.GetSize();
+    Append(block, stored.bytes, commit);
     m_state.Apply(std::move(updates));
     return commit;
 }
@@ -80,33 +87,7 @@ FabricLedger::ApplyPrivateUpdates(StateUpdates updates)
 }
 
 void
-FabricLedger::WriteMetadata(fabric::Block& block,
-                            const std::vector<uint8_t>& codes,
-                            const std::string& updates)
-{
-    auto& metadata = *block.mutable_metadata()->mutable_metadata();
-    while (metadata.size() <= fabric::COMMIT_HASH)
-    {
-        metadata.Add();
-    }
-    const std::string filter(codes.begin(), codes.end());
-    metadata[fabric::TRANSACTIONS_FILTER] = filter;
-    // A chain of commit hashes begins with block 1. A ledger that lacks the last hash cannot go on
-    // with it.
-    if (block.header().number() != 1 && m_commitHash.IsEmpty())
-    {
-        return;
-    }
-    std::string size;
-    AppendVarint(size, filter.size());
-    fabric::Metadata commitHash;
-    commitHash.set_value(Sha256({size, filter, updates, m_commitHash.ToString()}));
-    m_commitHash = SharedBytes(commitHash.value());
-    metadata[fabric::COMMIT_HASH] = commitHash.SerializeAsString();
-}
-
-uint64_t
-FabricLedger::Append(const fabric::Block& block, const Commit& commit)
+FabricLedger::Append(const DecodedBlock& block, const SharedBytes& stored, const Commit& commit)
 {
     std::vector<BlockStore::Transaction> transactions;
     transactions.reserve(commit.codes.size());
@@ -114,11 +95,8 @@ FabricLedger::Append(const fabric::Block& block, const Commit& commit)
     {
         transactions.push_back({commit.txIds[i], commit.codes[i]});
     }
-    auto bytes = EncodeMessage(block);
-    const auto size = bytes.GetSize();
-    m_lastHash = HashBlockHeader(block.header());
-    m_blocks.Append(std::move(bytes), m_lastHash, transactions);
-    return size;
+    m_lastHash = block.GetHeaderHash();
+    m_blocks.Append(stored, m_lastHash, transactions);
 }
 
 bool

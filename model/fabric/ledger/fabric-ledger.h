@@ -28,6 +28,8 @@ namespace fabric
 class Block;
 } // namespace fabric
 
+class DecodedBlock;
+
 /**
  * @ingroup iot-ledger
  * @brief The ledger of one channel on one peer: blocks, world state and history. It applies the
@@ -113,6 +115,9 @@ class FabricLedger
      */
     Commit CommitBlock(fabric::Block&& block, const std::vector<uint8_t>& codes);
 
+    /// The same for a block that other ledgers commit too; they share what they store of it.
+    Commit CommitBlock(const DecodedBlock& block, const std::vector<uint8_t>& codes);
+
     /// Changes the private state, and deletes hashes that expire. No commit hash covers that.
     void ApplyPrivateUpdates(StateUpdates updates);
 
@@ -133,12 +138,7 @@ class FabricLedger
     const HistoryDatabase& GetHistoryDatabase() const;
 
   private:
-    void WriteMetadata(fabric::Block& block,
-                       const std::vector<uint8_t>& codes,
-                       const std::string& updates);
-
-    /// @return [B] the size of the stored block
-    uint64_t Append(const fabric::Block& block, const Commit& commit);
+    void Append(const DecodedBlock& block, const SharedBytes& stored, const Commit& commit);
 
     Settings m_settings;
     BlockStore m_blocks;

@@ -249,23 +249,23 @@ MvccValidator::IsUnchanged(const std::string& name, const fabric::RangeQueryInfo
 }
 
 void
-MvccValidator::Accept(TxReadWrites transaction, const StateVersion& version)
+MvccValidator::Accept(const TxReadWrites& transaction, const StateVersion& version)
 {
-    for (auto& [name, set] : transaction.namespaces)
+    for (const auto& [name, set] : transaction.namespaces)
     {
-        for (auto& write : *set.mutable_writes())
+        for (const auto& write : set.writes())
         {
             StateUpdates::Update update{std::nullopt, version};
             if (!write.is_delete() && !write.value().empty())
             {
-                update.value = std::move(*write.mutable_value());
+                update.value = write.value();
             }
             m_updates.Put(name, write.key(), std::move(update));
         }
     }
-    for (auto& write : transaction.policies) // after all values, since only those can have one
+    for (const auto& write : transaction.policies) // after all values: only those can have one
     {
-        AcceptPolicy(std::move(write), version);
+        AcceptPolicy(write, version);
     }
 }
 

@@ -63,7 +63,7 @@ class MvccValidator
     std::optional<ReadConflict> FindConflict(const TxReadWrites& transaction) const;
 
     /// Adds the writes of a valid transaction to the updates.
-    void Accept(TxReadWrites transaction, const StateVersion& version);
+    void Accept(const TxReadWrites& transaction, const StateVersion& version);
 
     const StateUpdates& GetUpdates() const;
     StateUpdates TakeUpdates();

@@ -15,7 +15,6 @@
 #include "ns3/cause-code.h"
 #include "ns3/cause-observer.h"
 #include "ns3/class-log.h"
-#include "ns3/fabric-message.h"
 #include "ns3/scale-time.h"
 #include "ns3/simulator.h"
 
@@ -57,19 +56,18 @@ BlockCommitter::Continue()
     {
         return;
     }
-    if (auto bytes = m_channel.buffer.Take())
+    if (const auto bytes = m_channel.buffer.Take())
     {
         m_isBusy = true;
-        Validate(std::move(*bytes));
+        Validate(*bytes);
     }
 }
 
 void
-BlockCommitter::Validate(SharedBytes bytes)
+BlockCommitter::Validate(const SharedBytes& bytes)
 {
-    m_block = std::make_unique<fabric::Block>();
-    DecodeMessage(*m_block, bytes); // it was decoded once already, on its arrival
-    if (!m_channel.kept.ledger.IsNext(*m_block))
+    m_block = DecodedBlock::Share(bytes); // it was verified on its arrival
+    if (!m_channel.kept.ledger.IsNext(m_block->Get()))
     {
         if (m_runtime.settings.release->checksPreviousHash)
         {
@@ -77,13 +75,13 @@ BlockCommitter::Validate(SharedBytes bytes)
         }
         else
         {
-            Halt(m_block->header().number(), CauseCode::UNLINKED_BLOCK, "");
+            Halt(m_block->GetNumber(), CauseCode::UNLINKED_BLOCK, "");
         }
         return;
     }
     if (auto* causes = CauseObserver::Get())
     {
-        const uint64_t number = m_block->header().number();
+        const uint64_t number = m_block->GetNumber();
         causes->Resume({&m_channel, number},
                        CauseObserver::Kind::QUEUE,
                        "wait behind earlier blocks");
@@ -92,11 +90,11 @@ BlockCommitter::Validate(SharedBytes bytes)
     SetCommitting(true);
     m_stageBegan = Simulator::Now();
     m_bytes = bytes.GetSize();
-    m_transactions = m_block->data().data_size();
-    m_validator.Validate(*m_block, [this](const std::vector<uint8_t>& codes) {
+    m_transactions = m_block->Get().data().data_size();
+    m_validator.Validate(m_block->Get(), [this](const std::vector<uint8_t>& codes) {
         if (const auto& failure = m_validator.GetFailure())
         {
-            Halt(m_block->header().number(), failure->cause, failure->detail);
+            Halt(m_block->GetNumber(), failure->cause, failure->detail);
             return;
         }
         GatherPrivateData(codes);
@@ -108,7 +106,7 @@ BlockCommitter::Refuse()
 {
     m_channel.buffer.RefuseTaken();
     m_runtime.traces.blockRefused(m_channel.GetName(),
-                                  m_block->header().number(),
+                                  m_block->GetNumber(),
                                   DescribeCause(CauseCode::UNLINKED_BLOCK));
     m_block.reset();
     m_isBusy = false;
@@ -139,7 +137,7 @@ BlockCommitter::GatherPrivateData(const std::vector<uint8_t>& codes)
 {
     m_codes = codes;
     m_validation = Simulator::Now() - m_stageBegan;
-    m_runtime.traces.blockValidated(m_channel.GetName(), m_block->header().number());
+    m_runtime.traces.blockValidated(m_channel.GetName(), m_block->GetNumber());
     SetCommitting(false); // a wait for private data is not CouchDB's
     m_privateData.Retrieve(m_validator.GetPrivateWriters(), codes, [this] { Append(); });
 }
@@ -149,14 +147,14 @@ BlockCommitter::Append()
 {
     if (auto* causes = CauseObserver::Get())
     {
-        causes->NameSubject("commit of block " + std::to_string(m_block->header().number()));
+        causes->NameSubject("commit of block " + std::to_string(m_block->GetNumber()));
     }
     m_stageBegan = Simulator::Now();
     m_bytes += m_privateData.GetBytes();
     SetCommitting(true);
     if (m_channel.couchDb)
     {
-        m_channel.couchDb->Preload(*m_block, m_codes, [this] { WriteBlock(); });
+        m_channel.couchDb->Preload(m_block->Get(), m_codes, [this] { WriteBlock(); });
         return;
     }
     WriteBlock();
@@ -194,7 +192,7 @@ BlockCommitter::WriteState()
 {
     const auto& costs = m_runtime.costs;
     // Nobody reads the state until the lock is released, so it may change at once.
-    m_commit = m_channel.kept.ledger.CommitBlock(std::move(*m_block), m_codes);
+    m_commit = m_channel.kept.ledger.CommitBlock(*m_block, m_codes);
     m_privateData.Commit(m_commit);
     m_isUnreported = true;
     if (!m_commit.conflicts.empty())

@@ -8,9 +8,9 @@
 #define BLOCK_COMMITTER_H
 
 #include "block-validator.h"
-#include "fabric-common.pb.h"
 #include "private-data-coordinator.h"
 
+#include "ns3/decoded-block.h"
 #include "ns3/fabric-ledger.h"
 #include "ns3/nstime.h"
 #include "ns3/shared-bytes.h"
@@ -60,7 +60,7 @@ class BlockCommitter
     ResourceLoad GetPrivateDataLoad() const; //!< see PrivateDataCoordinator::GetLoad
 
   private:
-    void Validate(SharedBytes bytes);
+    void Validate(const SharedBytes& bytes);
     /// Refuses a block that does not follow the ledger's last one.
     void Refuse();
     void Halt(uint64_t block, CauseCode cause, const std::string& detail);
@@ -82,9 +82,9 @@ class BlockCommitter
     PrivateDataCoordinator m_privateData;
     bool m_isBusy{false};
     bool m_isHalted{false}; //!< and busy for good
-    std::unique_ptr<fabric::Block> m_block; //!< being worked on
-    uint64_t m_bytes{0};                    //!< [B] of it
-    int m_transactions{0};                  //!< in it
+    std::shared_ptr<const DecodedBlock> m_block; //!< being worked on
+    uint64_t m_bytes{0};                         //!< [B] of it
+    int m_transactions{0};                       //!< in it
     std::vector<uint8_t> m_codes;
     FabricLedger::Commit m_commit;
     bool m_isUnreported{false}; //!< that commit

@@ -6,13 +6,12 @@
 
 #include "block-intake.h"
 
-#include "fabric-common.pb.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
 #include "ns3/cause-observer.h"
 #include "ns3/class-log.h"
-#include "ns3/fabric-message.h"
+#include "ns3/decoded-block.h"
 
 #include <utility>
 
@@ -93,23 +92,25 @@ BlockIntake::TakeNext()
 
 void
 BlockIntake::Verify(uint64_t claimed,
-                    const SharedBytes& block,
+                    const SharedBytes& received,
                     const std::string& source,
                     Judged judged)
 {
-    fabric::Block decoded;
+    const auto decoded = DecodedBlock::Share(received);
+    const auto block = decoded ? decoded->GetBytes() : received;
+    const uint64_t number = decoded ? decoded->GetNumber() : claimed;
     Time cost =
         m_runtime.costs.receiveBlock + CostOfBytes(m_runtime.costs.blockByte, block.GetSize());
     std::string error;
-    if (!DecodeMessage(decoded, block) || (!source.empty() && decoded.header().number() != claimed))
+    if (!decoded || (!source.empty() && number != claimed))
     {
         error = "it is no block, or not the one announced";
     }
     else
     {
-        error = m_channel.VerifyBlock(decoded, cost);
+        error = m_channel.VerifyBlock(*decoded, cost);
     }
-    m_runtime.Run(cost, [this, number = decoded.header().number(), block, source, error, judged] {
+    m_runtime.Run(cost, [this, number, block, source, error, judged] {
         judged(error.empty());
         if (!error.empty())
         {

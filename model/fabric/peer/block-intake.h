@@ -58,8 +58,8 @@ class BlockIntake
   private:
     /// Takes the next block that has come from an orderer.
     void TakeNext();
-    void Verify(uint64_t number,
-                const SharedBytes& block,
+    void Verify(uint64_t claimed,
+                const SharedBytes& received,
                 const std::string& source,
                 Judged judged);
 

@@ -10,6 +10,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/decoded-block.h"
 #include "ns3/fabric-message.h"
 #include "ns3/simulator.h"
 
@@ -149,11 +150,12 @@ CensorshipMonitor::Verify(Receiver& receiver, const SharedBytes& block)
         m_runtime.costs.receiveBlock + CostOfBytes(m_runtime.costs.blockByte, block.GetSize());
     const auto number = receiver.tip.next;
     auto error = receiver.tip.Advance(block);
-    if (fabric::Block decoded; error.empty())
+    if (error.empty())
     {
-        error = !DecodeMessage(decoded, block) ? "it is no block"
-                : decoded.has_data()           ? m_channel.VerifyBlock(decoded, cost)
-                                               : m_channel.VerifySignatures(decoded, cost);
+        const auto decoded = DecodedBlock::Share(block);
+        error = !decoded                    ? "it is no block"
+                : decoded->Get().has_data() ? m_channel.VerifyBlock(*decoded, cost)
+                                            : m_channel.VerifySignatures(decoded->Get(), cost);
     }
     const auto finish = [this,
                          &receiver,

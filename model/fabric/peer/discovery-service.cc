@@ -73,7 +73,7 @@ using GroupNames = std::map<std::string, std::string>; //!< by MSP
 GroupNames
 AddEndorsers(fabric::EndorsementDescriptor& descriptor,
              const std::vector<std::string>& chaincodes,
-             const std::vector<GossipService::SignedPeer>& peers)
+             const std::vector<GossipDiscovery::SignedPeer>& peers)
 {
     GroupNames groups;
     for (const auto& peer : peers)
@@ -206,7 +206,7 @@ DiscoveryService::DescribeMembers(const std::string& channel) const
 {
     fabric::DiscoveryResult result;
     auto& members = *result.mutable_members()->mutable_peers_by_org();
-    for (const auto& member : m_gossip.GetSignedPeers(channel))
+    for (const auto& member : m_gossip.GetDiscovery().GetSignedPeers(channel))
     {
         *members[member.mspId].add_peers() = member.peer;
     }
@@ -217,7 +217,7 @@ fabric::DiscoveryResult
 DiscoveryService::DescribeEndorsers(const fabric::DiscoveryQuery& query) const
 {
     fabric::DiscoveryResult result;
-    const auto peers = m_gossip.GetSignedPeers(query.channel());
+    const auto peers = m_gossip.GetDiscovery().GetSignedPeers(query.channel());
     for (const auto& interest : query.cc_query().interests())
     {
         std::vector<std::string> chaincodes;
@@ -231,7 +231,7 @@ DiscoveryService::DescribeEndorsers(const fabric::DiscoveryQuery& query) const
         }
         auto& descriptor = *result.mutable_cc_query_res()->add_content();
         descriptor.set_chaincode(chaincodes.front());
-        std::vector<GossipService::SignedPeer> members;
+        std::vector<GossipDiscovery::SignedPeer> members;
         std::copy_if(peers.begin(),
                      peers.end(),
                      std::back_inserter(members),

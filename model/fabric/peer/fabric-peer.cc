@@ -9,13 +9,14 @@
 #include "fabric-common.pb.h"
 #include "fabric-peer.pb.h"
 #include "peer-channel.h"
+#include "peer-list.h"
 #include "peer-node.h"
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
 #include "ns3/class-log.h"
+#include "ns3/decoded-block.h"
 #include "ns3/default-epoch.h"
-#include "ns3/fabric-message.h"
 #include "ns3/integer.h"
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/pointer.h"
@@ -359,7 +360,8 @@ FabricPeer::FabricPeer()
     : m_costs(CreateObject<FabricPeerCosts>()),
       m_chaincodeCosts(CreateObject<ChaincodeCosts>()),
       m_random(CreateObject<UniformRandomVariable>()),
-      m_jitter(CreateObject<UniformRandomVariable>())
+      m_jitter(CreateObject<UniformRandomVariable>()),
+      m_peers(std::make_shared<PeerList>(std::vector<FabricEndpoint>()))
 {
 }
 
@@ -382,9 +384,8 @@ bool
 FabricPeer::Join(const SharedBytes& genesis, const std::vector<InstalledChaincode>& chaincodes)
 {
     auto config = ConfigValidator::FromBlock(genesis);
-    fabric::Block block;
-    if (!config || !DecodeMessage(block, genesis) ||
-        m_ledgers.count(config->GetConfig().channel) > 0)
+    const auto block = DecodedBlock::Share(genesis);
+    if (!config || !block || m_ledgers.count(config->GetConfig().channel) > 0)
     {
         return false;
     }
@@ -401,7 +402,7 @@ FabricPeer::Join(const SharedBytes& genesis, const std::vector<InstalledChaincod
         kept->chaincodes.Install(installed.name, installed.version, installed.chaincode);
         kept->names.push_back(installed.name);
     }
-    kept->ledger.CommitBlock(std::move(block), {fabric::VALID});
+    kept->ledger.CommitBlock(*block, {fabric::VALID});
     m_ledgers[name] = kept;
     if (m_running)
     {
@@ -418,6 +419,12 @@ FabricPeer::SetOrderers(std::vector<FabricEndpoint> orderers)
 
 void
 FabricPeer::SetPeers(std::vector<FabricEndpoint> peers)
+{
+    m_peers = std::make_shared<PeerList>(std::move(peers));
+}
+
+void
+FabricPeer::SharePeers(std::shared_ptr<const PeerList> peers)
 {
     m_peers = std::move(peers);
 }
@@ -558,17 +565,18 @@ FabricPeer::StartApplication()
     }
     IOT_LOG_DEBUG(FabricPeer,
                   m_environment.name << " has " << m_ledgers.size() << " channels, "
-                                     << m_peers.size() << " other peers and " << m_orderers.size()
-                                     << " orderers");
-    m_running = std::make_shared<PeerNode>(std::make_unique<PeerRuntime>(m_environment,
-                                                                         chaincodes,
-                                                                         *m_costs,
-                                                                         *m_chaincodeCosts,
-                                                                         *this,
-                                                                         *this,
-                                                                         m_random,
-                                                                         m_jitter,
- [this] { Crash(); }),
+                                     << m_peers->GetAll().size() << " peers and "
+                                     << m_orderers.size() << " orderers");
+    auto runtime = std::make_unique<PeerRuntime>(m_environment,
+                                                 chaincodes,
+                                                 *m_costs,
+                                                 *m_chaincodeCosts,
+                                                 *this,
+                                                 *this,
+                                                 m_random,
+                                                 m_jitter,
+                                                 [this] { Crash(); });
+    m_running = std::make_shared<PeerNode>(std::move(runtime),
                                            m_ledgers,
                                            m_peers,
                                            m_orderers,

@@ -29,6 +29,7 @@ namespace iotledger
 
 class Chaincode;
 class FabricLedger;
+class PeerList;
 class PeerNode;
 struct PeerLedger;
 
@@ -89,6 +90,8 @@ class FabricPeer : public Application,
     void SetOrderers(std::vector<FabricEndpoint> orderers);
     /// Sets the addresses of the other peers, of all organisations.
     void SetPeers(std::vector<FabricEndpoint> peers);
+    /// The same with a list that all peers share, and that may have this peer too. Internal.
+    void SharePeers(std::shared_ptr<const PeerList> peers);
 
     int64_t AssignStreams(int64_t first); //!< @return how many it took
 
@@ -140,7 +143,7 @@ class FabricPeer : public Application,
     Ptr<UniformRandomVariable> m_random; //!< chooses orderers and peers, and breaks ties
     Ptr<UniformRandomVariable> m_jitter; //!< of reconnections
     std::vector<FabricEndpoint> m_orderers;
-    std::vector<FabricEndpoint> m_peers;
+    std::shared_ptr<const PeerList> m_peers;
     std::map<std::string, std::shared_ptr<PeerLedger>> m_ledgers; //!< by channel; outlive a crash
     std::shared_ptr<PeerNode> m_running;                          //!< null: not running
     uint64_t m_incarnation{0}; //!< time of its last start [ns] since 1970-01-01 UTC

@@ -133,8 +133,9 @@ GatewayService::HandleEvaluate(const SharedBytes& bytes, const Call& call)
             others.insert(others.end(), group.begin(), group.end());
         }
     }
-    std::stable_sort(others.begin(), others.end(), [this, &channel](auto a, auto b) {
-        return m_directory.GetHeight(channel, a) > m_directory.GetHeight(channel, b);
+    const auto heights = m_directory.GetHeights(channel);
+    std::stable_sort(others.begin(), others.end(), [&heights](auto a, auto b) {
+        return heights[a] > heights[b];
     });
     peers.insert(peers.end(), others.begin(), others.end());
     m_runtime.Run(m_runtime.costs.gatewayEvaluate,

@@ -9,9 +9,9 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
-#include "ns3/block-hash.h"
 #include "ns3/fabric-message.h"
 #include "ns3/protobuf-coding.h"
+#include "ns3/result-cache.h"
 
 #include <cstdlib>
 
@@ -42,81 +42,6 @@ GossipChannel::GossipChannel(const PeerRuntime& runtime,
 {
 }
 
-bool
-GossipChannel::HasGrown() const
-{
-    return m_toldHeight != m_channel.GetHeight();
-}
-
-uint64_t
-GossipChannel::GetToldHeight() const
-{
-    return m_toldHeight.value_or(1); // channel.go, NewGossipChannel
-}
-
-fabric::GossipMessage
-GossipChannel::MakeStateInfo(const std::string& pkiId, const GossipTime& made)
-{
-    m_toldHeight = m_channel.GetHeight();
-    fabric::GossipMessage message;
-    message.set_tag(fabric::GossipMessage::CHAN_OR_ORG);
-    auto& info = *message.mutable_state_info();
-    info.mutable_timestamp()->set_inc_num(made.incarnation);
-    info.mutable_timestamp()->set_seq_num(made.sequence);
-    info.set_pki_id(pkiId);
-    info.set_channel_mac(GetMac(pkiId));
-    info.mutable_properties()->set_ledger_height(*m_toldHeight);
-    for (const auto& chaincode : m_channel.kept.names)
-    {
-        info.mutable_properties()->add_chaincodes()->set_name(chaincode);
-    }
-    return message;
-}
-
-void
-GossipChannel::KeepState(const std::string& pkiId, const SharedBytes& state)
-{
-    m_states[pkiId] = SharedBytes(state.ToVector()); // a slice would keep a whole snapshot alive
-    m_snapshot = {};
-}
-
-const SharedBytes*
-GossipChannel::FindState(std::string_view pkiId) const
-{
-    const auto found = m_states.find(pkiId);
-    return found == m_states.end() ? nullptr : &found->second;
-}
-
-const SharedBytes&
-GossipChannel::GetSnapshot()
-{
-    if (m_snapshot.IsEmpty() && !m_states.empty())
-    {
-        ProtobufWriter elements;
-        for (const auto& [pkiId, state] : m_states)
-        {
-            elements.Bytes(fabric::StateInfoSnapshot::kElementsFieldNumber, state);
-        }
-        ProtobufWriter message;
-        message.Number(fabric::GossipMessage::kTagFieldNumber, fabric::GossipMessage::CHAN_OR_ORG)
-            .Bytes(fabric::GossipMessage::kStateSnapshotFieldNumber, elements.Take());
-        m_snapshot =
-            JoinProtoBytes({}, fabric::GossipEnvelope::kPayloadFieldNumber, message.Take());
-    }
-    return m_snapshot;
-}
-
-const std::string&
-GossipChannel::GetMac(const std::string& pkiId)
-{
-    auto& mac = m_macs[pkiId];
-    if (mac.empty())
-    {
-        mac = Sha256({pkiId, m_channel.GetName()});
-    }
-    return mac;
-}
-
 void
 GossipChannel::Propagate(uint64_t number, const SharedBytes& block, const std::string& source)
 {
@@ -129,10 +54,7 @@ GossipChannel::Propagate(uint64_t number, const SharedBytes& block, const std::s
     {
         return; // from a peer, only new blocks are passed on
     }
-    // The envelope is not signed, since blocks bear signatures of their own.
-    m_burst.emplace_back(
-        JoinProtoBytes({}, fabric::GossipEnvelope::kPayloadFieldNumber, EncodeData(number, block)),
-        source);
+    m_burst.emplace_back(WrapData(number, block), source);
     if (m_burst.size() >= m_runtime.settings.propagationBurst)
     {
         Flush();
@@ -223,6 +145,22 @@ GossipChannel::EncodeData(uint64_t number, const SharedBytes& block) const
     return JoinProtoBytes(EncodeMessage(MakeMessage()),
                           fabric::GossipMessage::kDataMsgFieldNumber,
                           JoinProtoBytes({}, fabric::DataMessage::kPayloadFieldNumber, payload));
+}
+
+SharedBytes
+GossipChannel::WrapData(uint64_t number, const SharedBytes& block) const
+{
+    // The envelope is not signed, since blocks bear signatures of their own. A verified block names
+    // its channel and number, so all peers make the same envelope.
+    constexpr std::size_t LIMIT = 8 << 20; // [B] blocks that peers get at about the same time
+    static ResultCache<SharedBytes> envelopes(LIMIT);
+    if (const auto* known = envelopes.Find(block))
+    {
+        return *known;
+    }
+    const auto data = EncodeData(number, block);
+    return envelopes.Keep(block,
+                          JoinProtoBytes({}, fabric::GossipEnvelope::kPayloadFieldNumber, data));
 }
 
 void

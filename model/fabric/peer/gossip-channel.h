@@ -9,7 +9,6 @@
 
 #include "fabric-gossip.pb.h"
 
-#include "ns3/gossip-membership.h"
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
@@ -17,7 +16,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -30,12 +28,11 @@ class PeerChannel;
 class PeerRuntime;
 
 /**
- * @brief The gossip of a peer about one channel: the heights of ledgers, and the latest blocks.
- * Internal.
+ * @brief The latest blocks of one channel, which a peer spreads by gossip. Internal.
  *
  * Blocks are collected for MaxPropagationBurstLatency, or until there are MaxPropagationBurstSize,
  * and passed on together. A peer that missed some pulls them by four messages: hello, digests,
- * request and update. GossipService sends the messages, signed where Fabric demands it.
+ * request and update. GossipService sends the messages.
  *
  * Source: Hyperledger Fabric v2.4.3, gossip/gossip/channel/channel.go, gossip/gossip/batcher.go and
  * gossip/gossip/algo/pull.go.
@@ -52,21 +49,6 @@ class GossipChannel
                   const PeerChannel& channel,
                   std::function<void(const Burst& burst)> spread);
 
-    bool HasGrown() const;          //!< whether the ledger has, since its height was last told
-    uint64_t GetToldHeight() const; //!< [block] of the ledger when it was last told
-
-    /// @return this peer's own StateInfo, with the height of its ledger. @param made the present
-    /// time
-    fabric::GossipMessage MakeStateInfo(const std::string& pkiId, const GossipTime& made);
-    /// Keeps the latest StateInfo of a peer. @param state the GossipEnvelope that the peer signed
-    void KeepState(const std::string& pkiId, const SharedBytes& state);
-    /// @return that envelope; null if there is none.
-    const SharedBytes* FindState(std::string_view pkiId) const;
-    /// @return a GossipEnvelope with all StateInfo that are kept; empty if there are none.
-    const SharedBytes& GetSnapshot();
-    /// @return the hash by which the peer @p pkiId names this channel in its messages.
-    const std::string& GetMac(const std::string& pkiId);
-
     /// Keeps a verified block, and passes it on. One that came from a peer is passed on only if it
     /// is new.
     /// @param source pki-id of that peer; empty: an orderer
@@ -81,16 +63,13 @@ class GossipChannel
   private:
     fabric::GossipMessage MakeMessage() const;
     SharedBytes EncodeData(uint64_t number, const SharedBytes& block) const; //!< a GossipMessage
+    SharedBytes WrapData(uint64_t number, const SharedBytes& block) const;   //!< its envelope
     void Flush();
 
     const PeerRuntime& m_runtime;
     const PeerChannel& m_channel;
     std::function<void(const Burst& burst)> m_spread;
-    std::optional<uint64_t> m_toldHeight;
-    std::map<std::string, SharedBytes, std::less<>> m_states; //!< latest, by pki-id
-    SharedBytes m_snapshot;                                 //!< of m_states; empty: not yet encoded
-    std::map<std::string, std::string> m_macs;              //!< by pki-id
-    std::map<uint64_t, SharedBytes> m_blocks;               //!< latest, by number
+    std::map<uint64_t, SharedBytes> m_blocks; //!< latest, by number
     Burst m_burst;
     uint64_t m_bursts{0}; //!< passed on so far
 };

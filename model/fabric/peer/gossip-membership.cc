@@ -33,7 +33,12 @@ GossipMembership::Hear(const std::string& pkiId, const Member& member)
     {
         return false;
     }
-    m_members[pkiId] = member;
+    const auto [known, isFirst] = m_members.try_emplace(pkiId);
+    if (isFirst || known->second.isAlive != member.isAlive)
+    {
+        m_alive.reset();
+    }
+    known->second = member;
     return true;
 }
 
@@ -69,7 +74,11 @@ GossipMembership::Expire(Time before)
 {
     for (auto& [pkiId, member] : m_members)
     {
-        member.isAlive &= !(member.heard < before);
+        if (member.isAlive && member.heard < before)
+        {
+            member.isAlive = false;
+            m_alive.reset();
+        }
     }
 }
 
@@ -84,20 +93,28 @@ std::vector<std::string>
 GossipMembership::GetAlive() const
 {
     std::vector<std::string> alive;
-    for (const auto& [pkiId, member] : m_members)
+    for (const auto* member : SelectAlive())
     {
-        if (member.isAlive)
-        {
-            alive.push_back(pkiId);
-        }
+        alive.push_back(member->first);
     }
     return alive;
 }
 
-const GossipMembership::Members&
-GossipMembership::GetMembers() const
+const GossipMembership::Selection&
+GossipMembership::SelectAlive() const
 {
-    return m_members;
+    if (!m_alive)
+    {
+        m_alive.emplace();
+        for (const auto& member : m_members)
+        {
+            if (member.second.isAlive)
+            {
+                m_alive->push_back(&member);
+            }
+        }
+    }
+    return *m_alive;
 }
 
 const GossipMembership::State*

@@ -11,6 +11,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -59,6 +60,7 @@ class GossipMembership
     };
 
     using Members = std::map<std::string, Member>; //!< by pki-id
+    using Selection = std::vector<const Members::value_type*>;
 
     /// Takes an alive message in. @return whether it is newer than what was known
     bool Hear(const std::string& pkiId, const Member& member);
@@ -77,13 +79,14 @@ class GossipMembership
 
     const Member* Find(const std::string& pkiId) const; //!< alive or dead; null: unknown
     std::vector<std::string> GetAlive() const;          //!< pki-ids, in their order
-    const Members& GetMembers() const;                  //!< alive or dead
+    const Selection& SelectAlive() const;               //!< the same members
 
     /// @return the state of a peer that is alive and on the channel; null otherwise.
     const State* FindState(const std::string& channel, const std::string& pkiId) const;
 
   private:
     Members m_members;
+    mutable std::optional<Selection> m_alive; //!< none: it has changed since SelectAlive
     std::map<std::string, std::map<std::string, State>> m_states; //!< by channel, pki-id
 };
 

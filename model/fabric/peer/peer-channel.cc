@@ -13,9 +13,9 @@
 
 #include "ns3/block-hash.h"
 #include "ns3/channel-config-tree.h"
+#include "ns3/decoded-block.h"
 #include "ns3/fabric-message.h"
 #include "ns3/lifecycle-chaincode.h"
-#include "ns3/ordered-envelope.h"
 #include "ns3/protobuf-coding.h"
 #include "ns3/signature-policy.h"
 
@@ -230,20 +230,17 @@ PeerChannel::FindEndorsementPolicy(const std::string& chaincode, const std::stri
 }
 
 std::string
-PeerChannel::VerifyBlock(const fabric::Block& block, Time& cost)
+PeerChannel::VerifyBlock(const DecodedBlock& block, Time& cost)
 {
-    const auto first = block.data().data().empty()
-                           ? std::nullopt
-                           : OrderedEnvelope::Parse(SharedBytes(block.data().data(0)));
-    if (!first || first->channel != GetName())
+    if (block.GetChannel() != GetName())
     {
         return "it is of another channel";
     }
-    if (HashBlockData(block.data()).ToString() != block.header().data_hash())
+    if (!block.HasRightDataHash())
     {
         return "the hash of the data does not match the header";
     }
-    return VerifySignatures(block, cost);
+    return VerifySignatures(block.Get(), cost);
 }
 
 std::string

@@ -37,6 +37,7 @@ namespace iotledger
 {
 
 class CouchDbClient;
+class DecodedBlock;
 class PeerRuntime;
 struct FabricEndpoint;
 
@@ -106,7 +107,7 @@ class PeerChannel : public DeliverChain
     /// Checks the channel, the hash of the data and the signatures of a block that was received
     /// (internal/pkg/peer/blocksprovider, gossip/api VerifyBlock: policy BlockValidation).
     /// @return an error, or empty; the time it took is added to @p cost
-    std::string VerifyBlock(const fabric::Block& block, Time& cost);
+    std::string VerifyBlock(const DecodedBlock& block, Time& cost);
 
     /// As VerifyBlock, but checks only the signatures, so that @p block needs no data.
     std::string VerifySignatures(const fabric::Block& block, Time& cost);

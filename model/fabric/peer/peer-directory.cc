@@ -25,40 +25,32 @@ PeerDirectory::PeerDirectory(const PeerRuntime& runtime,
                              const Endorser::Channels& channels,
                              Endorser& own,
                              const GossipService* gossip,
-                             const std::vector<FabricEndpoint>& peers,
+                             const PeerList& peers,
                              const std::vector<FabricEndpoint>& orderers)
     : m_runtime(runtime),
       m_channels(channels),
       m_own(own),
       m_gossip(gossip),
+      m_self{runtime.endpoint, runtime.environment.signer->GetIdentity().GetMspId(), Address()},
+      m_list(peers),
+      m_orderers(orderers.size()),
       m_ordererEndpoints(orderers)
 {
-    FabricEndpoint self;
-    self.name = runtime.environment.name + ":" + std::to_string(FabricPeerSettings::PORT);
-    self.mspId = runtime.environment.signer->GetIdentity().GetMspId();
-    m_peers.push_back({self, nullptr, {}});
-    for (const auto& peer : peers)
-    {
-        m_peers.push_back({peer, nullptr, {}});
-    }
-    for (const auto& orderer : orderers)
-    {
-        m_orderers.push_back({orderer, nullptr, {}});
-    }
 }
 
 PeerDirectory::~PeerDirectory()
 {
-    for (const auto* remotes : {&m_peers, &m_orderers})
-    {
-        for (const auto& remote : *remotes)
+    const auto close = [](const Remote& remote) {
+        if (remote.client)
         {
-            if (remote.client)
-            {
-                remote.client->Close();
-            }
+            remote.client->Close();
         }
+    };
+    for (const auto& [number, remote] : m_peers)
+    {
+        close(remote);
     }
+    std::for_each(m_orderers.begin(), m_orderers.end(), close);
 }
 
 std::map<std::string, std::vector<PeerDirectory::Candidate>>
@@ -84,25 +76,22 @@ PeerDirectory::FindCandidates(const std::string& channel, const std::string& cha
         {
             members.insert(organization.msp.id);
         }
-        for (uint32_t i = 1; i < m_peers.size(); i++)
+        for (uint32_t peer = 1; peer <= m_list.GetAll().size(); peer++)
         {
-            if (const auto& mspId = m_peers[i].endpoint.mspId; members.count(mspId) > 0)
+            const auto& [name, mspId, address] = GetEndpoint(peer);
+            if (name != m_self.name && members.count(mspId) > 0)
             {
-                candidates[mspId].push_back({i, 0});
+                candidates[mspId].push_back({peer, 0});
             }
         }
         return candidates;
     }
-    for (const auto& known : m_gossip->GetPeers(channel))
+    for (const auto& [member, state, heard] : m_gossip->GetDiscovery().GetPeers(channel))
     {
-        const auto remote =
-            std::find_if(m_peers.begin() + 1, m_peers.end(), [&known](const Remote& one) {
-                return one.endpoint.name == known.endpoint;
-            });
-        if (remote != m_peers.end() && has(known.chaincodes))
+        const auto place = m_list.Find(member->endpoint);
+        if (place && has(state->chaincodes))
         {
-            candidates[known.mspId].push_back(
-                {static_cast<uint32_t>(remote - m_peers.begin()), known.height});
+            candidates[member->mspId].push_back({*place + 1, state->height});
         }
     }
     return candidates;
@@ -123,26 +112,31 @@ PeerDirectory::FindEndorsers(const std::string& channel, const std::string& chai
         std::stable_sort(group.begin(), group.end(), [](const auto& a, const auto& b) {
             return a.height != b.height ? a.height > b.height : a.peer == 0 && b.peer != 0;
         });
+        auto& peers = groups[msp];
         for (const auto& candidate : group)
         {
-            groups[msp].push_back(candidate.peer);
+            peers.push_back(candidate.peer);
         }
     }
     return groups;
 }
 
-uint64_t
-PeerDirectory::GetHeight(const std::string& channel, uint32_t peer) const
+std::vector<uint64_t>
+PeerDirectory::GetHeights(const std::string& channel) const
 {
-    for (const auto& known :
-         m_gossip ? m_gossip->GetPeers(channel) : std::vector<GossipService::ChannelPeer>())
+    std::vector<uint64_t> heights(m_list.GetAll().size() + 1);
+    if (!m_gossip)
     {
-        if (known.endpoint == m_peers[peer].endpoint.name)
+        return heights;
+    }
+    for (const auto& [member, state, heard] : m_gossip->GetDiscovery().GetPeers(channel))
+    {
+        if (const auto place = m_list.Find(member->endpoint))
         {
-            return known.height;
+            heights[*place + 1] = state->height;
         }
     }
-    return 0;
+    return heights;
 }
 
 PeerDirectory::Answer
@@ -183,13 +177,15 @@ PeerDirectory::Process(uint32_t peer, const fabric::SignedProposal& proposal, An
         auto& remote = m_peers[peer];
         const auto call = m_calls++;
         remote.calls.emplace(call, answered);
-        GetClient(remote).Call("/protos.Endorser/ProcessProposal",
-                               EncodeMessage(proposal),
-                               m_runtime.settings.endorsementTimeout,
-                               m_runtime.Guard([this, &remote, call](const GrpcStatus& status,
-                                                                     const SharedBytes& message) {
-                                   HandleAnswer(remote, call, status, message);
-                               }));
+        const auto handle = [this, &remote, call](const GrpcStatus& status,
+                                                  const SharedBytes& message) {
+            HandleAnswer(remote, call, status, message);
+        };
+        GetClient(remote, GetEndpoint(peer))
+            .Call("/protos.Endorser/ProcessProposal",
+                  EncodeMessage(proposal),
+                  m_runtime.settings.endorsementTimeout,
+                  m_runtime.Guard(handle));
     });
 }
 
@@ -239,11 +235,11 @@ PeerDirectory::Disconnect(Remote& remote)
 }
 
 GrpcClient&
-PeerDirectory::GetClient(Remote& remote) const
+PeerDirectory::GetClient(Remote& remote, const FabricEndpoint& endpoint) const
 {
     if (!remote.client)
     {
-        remote.client = m_runtime.Connect(remote.endpoint);
+        remote.client = m_runtime.Connect(endpoint);
     }
     return *PeekPointer(remote.client);
 }
@@ -257,25 +253,26 @@ PeerDirectory::GetOrderers() const
 Ptr<GrpcStream>
 PeerDirectory::Broadcast(uint32_t orderer, Time timeout)
 {
-    return GetClient(m_orderers[orderer]).Open("/orderer.AtomicBroadcast/Broadcast", timeout);
+    return GetClient(m_orderers[orderer], m_ordererEndpoints[orderer])
+        .Open("/orderer.AtomicBroadcast/Broadcast", timeout);
 }
 
 const std::string&
 PeerDirectory::GetPeerName(uint32_t peer) const
 {
-    return m_peers[peer].endpoint.name;
+    return GetEndpoint(peer).name;
 }
 
 const FabricEndpoint&
 PeerDirectory::GetEndpoint(uint32_t peer) const
 {
-    return m_peers[peer].endpoint;
+    return peer == 0 ? m_self : m_list.GetAll()[peer - 1];
 }
 
 const std::string&
 PeerDirectory::GetMsp() const
 {
-    return m_peers.front().endpoint.mspId;
+    return m_self.mspId;
 }
 
 } // namespace iotledger

@@ -48,15 +48,15 @@ class PeerDirectory
                   const Endorser::Channels& channels,
                   Endorser& own,
                   const GossipService* gossip,
-                  const std::vector<FabricEndpoint>& peers,
+                  const PeerList& peers,
                   const std::vector<FabricEndpoint>& orderers);
     ~PeerDirectory();
 
     /// @return the peers of @p channel that have @p chaincode.
     Groups FindEndorsers(const std::string& channel, const std::string& chaincode) const;
 
-    /// @return the ledger height of @p peer, as gossip last told it; 0 if it is not known.
-    uint64_t GetHeight(const std::string& channel, uint32_t peer) const;
+    /// @return the ledger height of each other peer, as gossip last told it; 0 if it is not known.
+    std::vector<uint64_t> GetHeights(const std::string& channel) const;
 
     /// An endorser's answer, judged as Fabric's gateway does (responseStatus).
     struct Answer
@@ -84,7 +84,6 @@ class PeerDirectory
   private:
     struct Remote
     {
-        FabricEndpoint endpoint;
         Ptr<GrpcClient> client;             //!< null: there is no connection
         std::map<uint64_t, Answered> calls; //!< proposals under way, by number
     };
@@ -95,7 +94,7 @@ class PeerDirectory
         uint64_t height; //!< [block]
     };
 
-    GrpcClient& GetClient(Remote& remote) const;
+    GrpcClient& GetClient(Remote& remote, const FabricEndpoint& endpoint) const;
     void HandleAnswer(Remote& remote,
                       uint64_t call,
                       const GrpcStatus& status,
@@ -111,7 +110,9 @@ class PeerDirectory
     const Endorser::Channels& m_channels;
     Endorser& m_own;
     const GossipService* m_gossip; //!< null: switched off
-    std::vector<Remote> m_peers;   //!< the first is the gateway's own
+    FabricEndpoint m_self;
+    const PeerList& m_list;             //!< a peer's number is its place there, plus 1
+    std::map<uint32_t, Remote> m_peers; //!< those that have been called, by number
     std::vector<Remote> m_orderers;
     std::vector<FabricEndpoint> m_ordererEndpoints; //!< in the order of m_orderers
     uint64_t m_calls{0}; //!< to other peers so far

@@ -25,7 +25,7 @@ namespace
 std::unique_ptr<GossipService>
 MakeGossip(const PeerRuntime& runtime,
            const Endorser::Channels& channels,
-           const std::vector<FabricEndpoint>& peers,
+           const PeerList& peers,
            uint64_t incarnation,
            GossipService::BlockCallback block)
 {
@@ -41,14 +41,15 @@ MakeGossip(const PeerRuntime& runtime,
 
 PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
                    const Ledgers& ledgers,
-                   const std::vector<FabricEndpoint>& peers,
+                   std::shared_ptr<const PeerList> peers,
                    const std::vector<FabricEndpoint>& orderers,
                    uint64_t incarnation)
     : m_runtime(std::move(runtime)),
+      m_peers(std::move(peers)),
       m_orderers(orderers),
       m_gossip(MakeGossip(*m_runtime,
                           m_channels,
-                          peers,
+                          *m_peers,
                           incarnation,
                           [this](const std::string& channel,
                                  uint64_t number,
@@ -56,12 +57,12 @@ PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
                                  const std::string& source) {
                               m_inflows.at(channel).intake->AddFromGossip(number, block, source);
                           })),
-      m_distributor(*m_runtime, m_gossip.get(), peers),
+      m_distributor(*m_runtime, m_gossip.get(), *m_peers),
       m_puller(*m_runtime, m_gossip.get()),
       m_endorser(*m_runtime, m_channels, m_distributor),
       m_discovery(m_gossip ? std::make_unique<DiscoveryService>(*m_runtime, m_channels, *m_gossip)
                            : nullptr),
-      m_directory(*m_runtime, m_channels, m_endorser, m_gossip.get(), peers, orderers),
+      m_directory(*m_runtime, m_channels, m_endorser, m_gossip.get(), *m_peers, orderers),
       m_gateway(*m_runtime, m_channels, m_directory),
       m_limit(std::make_shared<ConcurrencyLimit>("/protos.Endorser",
                                                  m_runtime->settings.endorserLimit)),

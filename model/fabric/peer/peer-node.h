@@ -43,7 +43,7 @@ class PeerNode
 
     PeerNode(std::unique_ptr<PeerRuntime> runtime,
              const Ledgers& ledgers,
-             const std::vector<FabricEndpoint>& peers,
+             std::shared_ptr<const PeerList> peers,
              const std::vector<FabricEndpoint>& orderers,
              uint64_t incarnation);
     ~PeerNode();
@@ -80,6 +80,7 @@ class PeerNode
                            const GossipService::Reply& reply);
 
     std::unique_ptr<PeerRuntime> m_runtime;
+    std::shared_ptr<const PeerList> m_peers;
     std::vector<FabricEndpoint> m_orderers;
     Endorser::Channels m_channels;
     std::unique_ptr<GossipService> m_gossip;       //!< null: switched off

@@ -25,6 +25,7 @@ PeerRuntime::PeerRuntime(const FabricEnvironment& environmentOf,
                          Ptr<UniformRandomVariable> jitter,
                          std::function<void()> crash)
     : environment(environmentOf),
+      endpoint(environment.name + ":" + std::to_string(FabricPeerSettings::PORT)),
       costs(costsOf),
       chaincodeCosts(chaincodeCostsOf),
       settings(settingsOf),

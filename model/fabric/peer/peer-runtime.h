@@ -17,7 +17,9 @@
 
 #include <cstdint>
 #include <functional>
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -87,6 +89,7 @@ class PeerRuntime
     }
 
     const FabricEnvironment environment;
+    const std::string endpoint; //!< own, such as "peer1.org1:7051"
     const FabricPeerCosts& costs;
     const ChaincodeCosts& chaincodeCosts;
     const FabricPeerSettings& settings;

@@ -22,10 +22,10 @@ namespace iotledger
 
 PrivateDataDistributor::PrivateDataDistributor(const PeerRuntime& runtime,
                                                GossipService* gossip,
-                                               std::vector<FabricEndpoint> peers)
+                                               const PeerList& peers)
     : m_runtime(runtime),
       m_gossip(gossip),
-      m_peers(std::move(peers))
+      m_peers(peers)
 {
 }
 
@@ -54,10 +54,11 @@ PrivateDataDistributor::Start(const std::shared_ptr<Distribution>& distribution)
     for (const auto& set : distribution->sets)
     {
         const auto collection = channel.collections.Find(set.chaincode, set.collection);
-        const auto isMember = [&collection](const FabricEndpoint& peer) {
-            return collection->AdmitsPeersOf(peer.mspId);
+        const auto isOtherMember = [this, &collection](const FabricEndpoint& peer) {
+            return peer.name != m_runtime.endpoint && collection->AdmitsPeersOf(peer.mspId);
         };
-        if (!m_gossip && collection && std::any_of(m_peers.begin(), m_peers.end(), isMember))
+        const auto& listed = m_peers.GetAll();
+        if (!m_gossip && collection && std::any_of(listed.begin(), listed.end(), isOtherMember))
         {
             Fail(*distribution,
                  "private data needs fabric.gossip.enabled to reach the other peers of " +

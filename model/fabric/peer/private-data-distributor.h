@@ -46,11 +46,10 @@ class PrivateDataDistributor
   public:
     using Done = std::function<void(const std::string& error)>; //!< empty: it has succeeded
 
-    /// @param gossip null: it is switched off, so a write fails if one of @p peers is a member
-    /// @param peers the others
+    /// @param gossip null: it is switched off, so a write fails if another of @p peers is a member
     PrivateDataDistributor(const PeerRuntime& runtime,
                            GossipService* gossip,
-                           std::vector<FabricEndpoint> peers);
+                           const PeerList& peers);
 
     /// @param sets of collections that exist, at least one @param done is called from the event
     /// loop
@@ -101,7 +100,7 @@ class PrivateDataDistributor
 
     const PeerRuntime& m_runtime;
     GossipService* m_gossip;
-    std::vector<FabricEndpoint> m_peers;
+    const PeerList& m_peers;
     std::map<uint64_t, Push> m_pushes; //!< that wait for their acknowledgements, by nonce
 
     bool m_isSyncing{false};
