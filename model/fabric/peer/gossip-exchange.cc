@@ -455,9 +455,12 @@ GossipExchange::Spread(const SharedBytes& envelope,
 GossipMembership::Selection
 GossipExchange::Pick(const GossipMembership::Selection& peers) const
 {
-    auto picked = peers;
-    m_runtime.Shuffle(picked);
-    picked.resize(std::min<std::size_t>(picked.size(), m_runtime.settings.propagationPeers));
+    GossipMembership::Selection picked;
+    const auto count = static_cast<uint32_t>(peers.size());
+    for (const auto place : m_runtime.Sample(m_runtime.settings.propagationPeers, count))
+    {
+        picked.push_back(peers[place]);
+    }
     return picked;
 }
 

@@ -10,6 +10,9 @@
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
+#include <algorithm>
+#include <map>
+
 namespace ns3
 {
 namespace iotledger
@@ -120,6 +123,31 @@ uint32_t
 PeerRuntime::Draw(uint32_t bound) const
 {
     return bound < 2 ? 0 : m_random->GetInteger(0, bound - 1);
+}
+
+std::vector<uint32_t>
+PeerRuntime::Sample(uint32_t count, uint32_t bound, const std::function<bool(uint32_t)>& fits) const
+{
+    // The first steps of a Fisher-Yates shuffle (Knuth, TAOCP volume 2, section 3.4.2, algorithm P).
+    std::map<uint32_t, uint32_t> moved; // the numbers that are not at their own place, by place
+    const auto getAt = [&moved](uint32_t place) {
+        const auto found = moved.find(place);
+        return found == moved.end() ? place : found->second;
+    };
+    std::vector<uint32_t> sample;
+    sample.reserve(std::min(count, bound));
+    for (uint32_t left = bound; left > 0 && sample.size() < count; left--)
+    {
+        const uint32_t place = Draw(left);
+        const uint32_t number = getAt(place);
+        moved[place] = getAt(left - 1);
+        if (!fits || fits(number))
+        {
+            sample.push_back(number);
+        }
+    }
+    std::reverse(sample.begin(), sample.end());
+    return sample;
 }
 
 } // namespace iotledger

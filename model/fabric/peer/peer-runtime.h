@@ -88,6 +88,15 @@ class PeerRuntime
         }
     }
 
+    /**
+     * @return up to @p count of the numbers below @p bound that fit, at random. The time does not
+     * grow with @p bound. If all are taken, they are in the order that Shuffle gives them.
+     * @param fits null: all do
+     */
+    std::vector<uint32_t> Sample(uint32_t count,
+                                 uint32_t bound,
+                                 const std::function<bool(uint32_t)>& fits = {}) const;
+
     const FabricEnvironment environment;
     const std::string endpoint; //!< own, such as "peer1.org1:7051"
     const FabricPeerCosts& costs;
