@@ -67,7 +67,8 @@ class ResultCache
         m_size += bytes.GetSize() + held;
         const auto stored = bytes.GetZeroTail() > 0 ? bytes.Detach() : bytes;
         m_results.erase(View(stored));
-        return m_results.emplace(View(stored), Entry{stored, std::move(result)}).first->second.result;
+        const auto kept = m_results.emplace(View(stored), Entry{stored, std::move(result)}).first;
+        return kept->second.result;
     }
 
   private:

@@ -164,6 +164,10 @@ SharedBytes::SliceUnstored(uint64_t offset, uint64_t length) const
     {
         return Zeros(size);
     }
+    if (size == GetSize())
+    {
+        return *this; // so that all its receivers gather it once
+    }
     const auto& [first, second] = GetJoined();
     if (begin >= first.GetSize())
     {

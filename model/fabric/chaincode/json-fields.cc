@@ -8,6 +8,7 @@
 
 #include "ns3/chaincode-stub.h"
 #include "ns3/go-json.h"
+#include "ns3/result-cache.h"
 
 #include <algorithm>
 #include <cctype>
@@ -49,7 +50,14 @@ JsonFields::JsonFields(std::string_view json, std::string goType)
 {
     try
     {
-        m_document = std::make_shared<const nlohmann::json>(nlohmann::json::parse(json));
+        // Every endorser parses the same arguments and values.
+        constexpr std::size_t LIMIT = 1 << 20; // [B]
+        static ResultCache<std::shared_ptr<const nlohmann::json>> documents(LIMIT);
+        const auto* known = documents.Find(json);
+        m_document =
+            known ? *known
+                  : documents.Keep(json,
+                                   std::make_shared<nlohmann::json>(nlohmann::json::parse(json)));
     }
     catch (const nlohmann::json::parse_error& error)
     {

@@ -134,7 +134,7 @@ class MspManager
     class Organizations;
 
     std::shared_ptr<Organizations> m_organizations; //!< shared by the nodes that have the same
-    SecondChanceCache m_cache{CACHE_SIZE};          //!< decides which judgements cost simulated time
+    SecondChanceCache m_cache{CACHE_SIZE};          //!< decides which judgements cost time
 };
 
 } // namespace iotledger

@@ -8,6 +8,7 @@
 
 #include "ns3/utf8.h"
 
+#include <algorithm>
 #include <cstdint>
 #include <cstdio>
 
@@ -18,6 +19,15 @@ namespace iotledger
 
 namespace
 {
+
+/// @return whether @p character is one of ASCII that Go writes as it is.
+bool
+IsPlainInGo(char character)
+{
+    const auto byte = static_cast<uint8_t>(character);
+    return byte >= 0x20 && byte < 0x80 && byte != '"' && byte != '\\' && byte != '<' &&
+           byte != '>' && byte != '&';
+}
 
 std::string
 EscapeGoByte(uint8_t byte)
@@ -37,10 +47,6 @@ EscapeGoByte(uint8_t byte)
     default:
         break;
     }
-    if (byte >= 0x20 && byte != '<' && byte != '>' && byte != '&')
-    {
-        return std::string(1, static_cast<char>(byte));
-    }
     char escape[7];
     std::snprintf(escape, sizeof escape, "\\u%04x", byte);
     return escape;
@@ -54,9 +60,15 @@ QuoteGoString(std::string_view text)
     std::string json = "\"";
     while (!text.empty())
     {
-        const auto size = GetUtf8CharacterSize(text);
+        const std::size_t plain =
+            std::find_if_not(text.begin(), text.end(), IsPlainInGo) - text.begin();
+        const std::size_t size = plain > 0 ? plain : GetUtf8CharacterSize(text);
         const auto character = text.substr(0, size == 0 ? 1 : size);
-        if (size == 0)
+        if (plain > 0)
+        {
+            json += character;
+        }
+        else if (size == 0)
         {
             json += "\\ufffd";
         }
