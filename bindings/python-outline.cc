@@ -44,7 +44,12 @@ BindOutline(py::module_& module)
         .def_readonly("beacons", &WorkRow::beacons)
         .def_readonly("receptions", &WorkRow::receptions)
         .def_readonly("sleeping_receptions", &WorkRow::sleepingReceptions)
-        .def_readonly("open_ended", &WorkRow::isOpenEnded);
+        .def_readonly("open_ended", &WorkRow::isOpenEnded)
+        .def_readonly("ledger_s", &WorkRow::ledgerSeconds)
+        .def_readonly("blocks", &WorkRow::blocks)
+        .def_readonly("gossip_connections", &WorkRow::gossipConnections)
+        .def_readonly("gossip_messages", &WorkRow::gossipMessages)
+        .def_readonly("gossip_tasks", &WorkRow::gossipTasks);
     py::class_<PublisherLoad>(module, "PublisherLoad", "What a group of publishers offers.")
         .def_readonly("interval_s", &PublisherLoad::interval)
         .def_readonly("count", &PublisherLoad::count)

@@ -12,6 +12,9 @@
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 
+#include <algorithm>
+#include <cmath>
+
 namespace ns3
 {
 namespace iotledger
@@ -29,6 +32,12 @@ BlockRecorder::BlockRecorder(uint64_t run, EventLog& events)
       m_events(events),
       m_decisions(MakeCsvTable(DecisionRow::Describe()))
 {
+}
+
+void
+BlockRecorder::SetNetworkThreshold(double share)
+{
+    m_threshold = share;
 }
 
 void
@@ -83,6 +92,7 @@ BlockRecorder::MakeTable() const
         row.agreed = TimeCell::IfReached(block.agreed);
         row.firstCommit = TimeCell::IfReached(block.firstCommit);
         row.lastCommit = TimeCell::IfReached(block.lastCommit);
+        row.confirmed = TimeCell::IfReached(FindConfirmation(key.first, key.second, block));
         if (block.commits > 0)
         {
             row.validation = block.validation / block.commits;
@@ -91,6 +101,33 @@ BlockRecorder::MakeTable() const
         AddRow(table, row);
     }
     return table;
+}
+
+int64_t
+BlockRecorder::CountConfirming(const std::string& channel) const
+{
+    constexpr double ROUNDING = 1e-9; // 0.07 times 100 is a little above 7
+    const auto peers = static_cast<double>(m_peers.at(channel).size());
+    return std::max<int64_t>(1, std::llround(std::ceil(m_threshold * peers - ROUNDING)));
+}
+
+Time
+BlockRecorder::FindConfirmation(const std::string& channel,
+                                uint64_t number,
+                                const Block& block) const
+{
+    if (!block.confirmed.IsStrictlyNegative() || block.commits == 0)
+    {
+        return block.confirmed;
+    }
+    // A run ends when all ledgers have all blocks, although the last commits may not have ended.
+    const auto& peers = m_peers.at(channel);
+    const auto hasIt = [&](const auto* peer) {
+        return peer->GetLedger(channel).GetHeight() > number;
+    };
+    const bool isStored =
+        std::count_if(peers.begin(), peers.end(), hasIt) >= CountConfirming(channel);
+    return isStored ? Simulator::Now() : block.confirmed;
 }
 
 BlockRecorder::Times
@@ -206,6 +243,10 @@ BlockRecorder::WatchPeer(Ptr<FabricPeer> peer)
 {
     // The peer outlives its trace sources.
     FabricPeer* const ledgers = PeekPointer(peer);
+    for (const auto& channel : peer->GetChannels())
+    {
+        m_peers[channel].push_back(ledgers);
+    }
     peer->TraceConnectWithoutContext(
         "BlockCommitted",
         MakeSink<Text, uint64_t, uint32_t, uint32_t>(
@@ -225,7 +266,10 @@ BlockRecorder::WatchPeer(Ptr<FabricPeer> peer)
         MakeSink<Text, uint64_t, uint32_t, Time, Time>(
             [this](Text channel, uint64_t number, uint32_t, Time validation, Time commit) {
                 auto& block = m_blocks[{channel, number}];
-                ++block.commits;
+                if (++block.commits == CountConfirming(channel))
+                {
+                    block.confirmed = Simulator::Now();
+                }
                 block.validation += validation;
                 block.commit += commit;
             }));

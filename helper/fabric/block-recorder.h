@@ -14,6 +14,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -28,8 +29,8 @@ class EventLog;
  * to the event log.
  *
  * fabric-rows.h has the columns. The row of a block says when and why its leader cut it, when the
- * first orderer knew that it was agreed on, and when the first and the last peer had committed it.
- * Its bytes are those of a peer's copy.
+ * first orderer knew that it was agreed on, and when the first peer, a given share of the peers and
+ * the last peer had committed it. Its bytes are those of a peer's copy.
  */
 class BlockRecorder
 {
@@ -43,6 +44,9 @@ class BlockRecorder
 
     /// @param run number of the run @param events outlives this
     BlockRecorder(uint64_t run, EventLog& events);
+
+    /// Sets the share of a channel's peers whose commits confirm a block. The default is 0.9.
+    void SetNetworkThreshold(double share);
 
     void Watch(const FabricNetwork& network);
     void HandleCrash(const std::string& node, bool isStop); //!< Fabric ends alike in both
@@ -66,6 +70,7 @@ class BlockRecorder
         int64_t commits{0}; //!< by the peers
         Time validation{};  //!< sum over the commits
         Time commit{};      //!< likewise
+        Time confirmed{Seconds(-1)};
     };
 
     /// Since when commits are missing, and which orderer led until then.
@@ -78,6 +83,12 @@ class BlockRecorder
     };
 
     CsvTable MakeTable() const; //!< @return the blocks, in order of channel and number
+    /// @return how many commits confirm a block.
+    int64_t CountConfirming(const std::string& channel) const;
+
+    /// @return when a block was confirmed; negative if it is not.
+    Time FindConfirmation(const std::string& channel, uint64_t number, const Block& block) const;
+
     void WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name);
     void WatchPeer(Ptr<FabricPeer> peer);
 
@@ -88,7 +99,9 @@ class BlockRecorder
     uint64_t m_run;
     EventLog& m_events;
     CsvTable m_decisions;
-    std::map<std::pair<std::string, uint64_t>, Block> m_blocks; //!< by channel and number
+    double m_threshold{0.9};
+    std::map<std::string, std::vector<const FabricPeer*>> m_peers; //!< by channel
+    std::map<std::pair<std::string, uint64_t>, Block> m_blocks;    //!< by channel and number
     std::map<std::string, std::string> m_leaders;  //!< names, by channel: who was elected last
     std::map<std::string, uint64_t> m_terms;       //!< by channel: the highest term or view
     std::map<std::string, Time> m_lastCommits;     //!< by channel: the first commit of a block

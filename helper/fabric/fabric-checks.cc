@@ -6,6 +6,8 @@
 
 #include "fabric-checks.h"
 
+#include "ledger-size.h"
+
 #include "ns3/chaincode-spec.h"
 #include "ns3/fabric-cost-profile.h"
 #include "ns3/ordering-settings.h"
@@ -74,22 +76,6 @@ CheckPolicies(const ScenarioPoint& point)
     }
 }
 
-/// Limits the servers, as each may know all others on every channel. @throws ScenarioError
-void
-CheckServers(const ScenarioPoint& point, uint64_t servers)
-{
-    constexpr uint64_t MOST_PAIRS = 1'000'000; // some KB each
-    const uint64_t channels = point.GetCount("fabric.channels");
-    if (servers * servers * channels > MOST_PAIRS)
-    {
-        const auto most = static_cast<uint64_t>(std::sqrt(MOST_PAIRS / channels));
-        point.Refuse("fabric",
-                     "at most " + std::to_string(most) + " peers and orderers, on " +
-                         std::to_string(channels) + " channels",
-                     std::to_string(servers));
-    }
-}
-
 void
 CheckGossip(ScenarioPoint& point)
 {
@@ -106,6 +92,15 @@ CheckGossip(ScenarioPoint& point)
     if (point.GetText("fabric.gossip.orgLeader") == "first" && !isGossiped)
     {
         point.Refuse("fabric.gossip.orgLeader", "every, because blocks are not gossiped");
+    }
+    const std::string expiration = "fabric.gossip.aliveExpirationTimeout";
+    if (point.GetFlag("fabric.gossip.enabled") &&
+        point.GetTime(expiration) <= point.GetTime("fabric.gossip.aliveTimeInterval"))
+    {
+        point.Warn(DiagnosticCode::TIGHT_MARGIN,
+                   expiration,
+                   "running peers will expire, because it is not above aliveTimeInterval",
+                   "Fabric's default is five times that interval");
     }
     const std::string implicit = "fabric.gossip.pvtData.implicitCollectionDisseminationPolicy.";
     if (point.GetCount(implicit + "maxPeerCount") < point.GetCount(implicit + "requiredPeerCount"))
@@ -155,6 +150,18 @@ FindQueryShare(const RoundSpec& round, const OperationTable& operations)
     return all > 0 ? queries / all : 0;
 }
 
+/// @return about how many blocks some writes fill. @param seconds [s] in which they are sent
+double
+CountBlocks(const ScenarioPoint& point, double writes, double seconds)
+{
+    const bool isBft = point.GetText("fabric.OrdererType") == "BFT";
+    const Time timeout =
+        point.GetTime(isBft ? "fabric.SmartBFT.RequestBatchMaxInterval" : "fabric.BatchTimeout");
+    const auto largest = static_cast<double>(point.GetCount("fabric.BatchSize.MaxMessageCount"));
+    const auto channels = static_cast<double>(point.GetCount("fabric.channels"));
+    return std::max(writes / largest, std::min(writes, channels * seconds / timeout.GetSeconds()));
+}
+
 /// Refuses rounds of too many transactions, and too many events of the nodes meanwhile.
 /// @param servers how many peers and orderers there are @return the work of the rounds
 ScenarioWork
@@ -187,6 +194,8 @@ CountTransactions(const ScenarioPoint& point, double servers)
                       MOST_TRANSACTIONS,
                       "transactions in all rounds until timeLimit");
     const double length = std::min(seconds, limit.GetSeconds());
+    work.roundSeconds = 2 * point.GetTime("workload.settleTime").GetSeconds() + length;
+    work.blocks = CountBlocks(point, work.transactions - work.queries, length);
     const auto tick = GetOrdererTickKey(point);
     for (const std::string interval : {"results.interval",
                                        tick.c_str(),
@@ -257,7 +266,7 @@ CheckLedger(ScenarioPoint& point)
                       [&] { CheckGateways(ScenarioValue::MakeList({peer}), nodes); });
     }
     point.Attempt({}, [&] { CheckNames(point); });
-    point.Attempt({organizations}, [&] { CheckServers(point, countServers()); });
+    point.Attempt({organizations}, [&] { CheckServers(point); });
     point.Attempt({organizations}, [&] { CheckPolicies(point); });
     point.Attempt({organizations}, [&] { CheckChaincodes(point, ledger.organizations); });
     point.AttemptEach("devices", [](const ScenarioFields& group) {
@@ -286,9 +295,17 @@ CheckLedger(ScenarioPoint& point)
         {"fabric.chaincode", "fabric.chaincodes", "workload.operations", "workload.clients"},
         [&] { CheckRounds(ledger, nodes); });
     point.Attempt({}, [&] { CheckExpiries(ledger); });
+    point.Attempt({}, [&] {
+        const std::string key = "results.networkThreshold";
+        if (const double share = point.GetNumber(key); !(share > 0 && share <= 1))
+        {
+            point.Refuse(key, "a share above 0 and at most 1, such as 90%");
+        }
+    });
     point.Attempt({"workload.rounds"}, [&] {
         const auto servers = static_cast<double>(countServers());
         point.AddWork(CountTransactions(point, servers));
+        point.AddWork(CountGossip(point));
         RunLength::WarnOfSamples(point,
                                  servers,
                                  1 / point.GetTime(GetOrdererTickKey(point)).GetSeconds());

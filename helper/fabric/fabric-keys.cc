@@ -30,7 +30,7 @@ DescribeFabric()
 {
     using namespace keytable;
     // Above any real network, but low enough to set the network up before a run.
-    constexpr uint32_t MOST_SERVERS = 1000;
+    constexpr uint32_t MOST_SERVERS = 1000; // orderers, and channels
     const std::vector<std::string> chaincodes{"asset-transfer-basic",
                                               "iot-service-platform",
                                               "key-value"};
@@ -56,7 +56,7 @@ DescribeFabric()
             "Name of the organization, such as Org1.").Required().MayStandAlone(),
         Own("fabric.organizations[].peers", Form::COUNT, "1",
             "Number of peers in the organization.")
-            .UpTo(MOST_SERVERS),
+            .UpTo(MOST_PEERS),
         Own("fabric.organizations[].msp", Form::TEXT, "",
             "ID of the organization's membership service provider (MSP). Default: its name "
             "followed by MSP, such as Org1MSP."),
@@ -303,6 +303,13 @@ DescribeFabric()
             .OnlyWith({{"fabric.OrdererType", "BFT"}})
             .OnlyWith({{"fabric.deliveryclient.policy", "cluster"}}),
         Attribute("fabric.gossip.enabled", "FabricPeer", "Gossip"),
+        Own("fabric.gossip.membership", Form::CHOICE, "messages",
+            "How alive messages and ledger heights are simulated. messages: one by one, which "
+            "takes time in proportion to the square of the peers. load: their CPU time and bytes "
+            "are charged to each peer's host and link, while blocks and private data still travel "
+            "as messages. With more than 1,000 peers and orderers (fewer on several channels), the "
+            "default is load.")
+            .WithChoices({"messages", "load"}).OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Attribute("fabric.gossip.blockGossipEnabled", "FabricPeer", "BlockGossip"),
         Own("fabric.gossip.orgLeader", Form::CHOICE, "every",
             "Which peers pull blocks from an orderer: every peer, or only the first of each "
@@ -377,6 +384,9 @@ DescribeFabric()
             .AsCost("cost of ordering"),
         Attribute("fabric.costFactors.client", "FabricCostFactors", "Client")
             .AsCost("cost of a client"),
+        Own("results.networkThreshold", Form::NUMBER, "0.9",
+            "Share of a channel's peers that must have committed a block before it counts as "
+            "confirmed, above 0 and at most 1, such as 90%. It defines the confirmation latency."),
         Own("results.peerLogs", Form::FLAG, "false",
             "Whether each Fabric peer writes a log, peer-logs/PEER.log in the results. The log "
             "has the lines of a real peer's log that report the durations of validation, commit, "
@@ -751,6 +761,10 @@ BlockRow::Describe()
         Column("commit_s", &Row::commit, "s",
             "Time that a peer took to commit the validated block, averaged over the peers. A real "
             "peer reports this time in the log line 'Committed block'."),
+        Column("confirmed_s", &Row::confirmed, "s",
+            "When the share results.networkThreshold of the channel's peers, rounded up, had "
+            "committed the block. Peers that are down count among the channel's peers. A commit "
+            "that has stored the block, but is under way when the run ends, counts as ending then."),
     });
     // clang-format on
     return table;

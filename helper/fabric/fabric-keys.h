@@ -15,6 +15,7 @@ namespace iotledger
 {
 
 constexpr uint32_t MOST_ORGANIZATIONS = 1000; //!< each has a peer at least
+constexpr uint32_t MOST_PEERS = 5000;         //!< of all organizations together
 
 SectionDescription DescribeFabric(); //!< @ingroup iot-ledger
 

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/gossip-roster.h"
 #include "ns3/integer.h"
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/name-list.h"
@@ -15,6 +16,7 @@
 #include "ns3/node-group.h"
 #include "ns3/peer-list.h"
 #include "ns3/pem-encoding.h"
+#include "ns3/plain-gossip-comm.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -224,7 +226,7 @@ FabricNetwork::Install(AddressSource findAddress, Ptr<Transport> transport, int6
     IssueIdentities(transport);
     const auto blocks = MakeGenesisBlocks();
     InstallOrderers(blocks);
-    InstallPeers(blocks);
+    InstallPeers(blocks, transport);
     InstallClients();
     assignStreams(m_orderers);
     assignStreams(m_peers);
@@ -622,6 +624,12 @@ FabricNetwork::GetChannels(const FabricIdentity& identity) const
     return channels;
 }
 
+GossipRoster*
+FabricNetwork::GetRoster() const
+{
+    return m_roster.get();
+}
+
 void
 FabricNetwork::Dispose()
 {
@@ -640,6 +648,7 @@ FabricNetwork::Dispose()
     dispose(m_orderers);
     dispose(m_connections);
     dispose(m_tls);
+    m_roster = nullptr;
 }
 
 FabricNetwork::Participant
@@ -812,10 +821,20 @@ FabricNetwork::InstallOrderers(const std::vector<SharedBytes>& blocks)
 }
 
 void
-FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks)
+FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks, Ptr<Transport> transport)
 {
     const auto orderers = GetEndpoints("orderer", FabricOrderer::PORT);
     const auto peers = std::make_shared<const PeerList>(GetEndpoints("peer", FabricPeer::PORT));
+    if (m_settings.isMembershipLoad)
+    {
+        auto endpoints = peers->GetAll();
+        for (std::size_t number = 0; number < endpoints.size(); ++number)
+        {
+            const auto& node = m_participants[orderers.size() + number].environment.node;
+            endpoints[number].address = m_findAddress(node, PlainGossipComm::PORT);
+        }
+        m_roster = std::make_shared<GossipRoster>(PeerList(std::move(endpoints)), transport);
+    }
     for (std::size_t number = 0; number < peers->GetAll().size(); ++number)
     {
         const auto& participant = m_participants[orderers.size() + number];
@@ -828,7 +847,7 @@ FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks)
         peer->SetEnvironment(participant.environment);
         peer->SetChaincodeProcess(participant.chaincode);
         peer->SetOrderers(orderers);
-        peer->SharePeers(peers);
+        peer->SharePeers(peers, m_roster);
         for (std::size_t i = 0; i < blocks.size(); ++i)
         {
             if (m_consortium->IsMember(participant.organization, m_settings.channels[i]))

@@ -104,6 +104,9 @@ class FabricNetwork
 
         /// For each client, the first client that has its identity, from 0. Empty: by `identities`.
         std::vector<uint32_t> identityOwners{};
+
+        /// Alive and state messages are charged to the peers' hosts and links, but not simulated.
+        bool isMembershipLoad{false};
     };
 
     /// A node of the network with its machine and programs.
@@ -264,6 +267,9 @@ class FabricNetwork
     /// @return the channels that the organisation of @p identity is a member of.
     std::vector<std::string> GetChannels(const FabricIdentity& identity) const;
 
+    /// @return what the peers share if Settings::isMembershipLoad is set; else null. Internal.
+    GossipRoster* GetRoster() const;
+
     void Dispose();
 
   private:
@@ -293,7 +299,7 @@ class FabricNetwork
     std::vector<SharedBytes> MakeGenesisBlocks() const;
     std::vector<FabricEndpoint> GetEndpoints(const std::string& role, uint16_t port) const;
     void InstallOrderers(const std::vector<SharedBytes>& blocks);
-    void InstallPeers(const std::vector<SharedBytes>& blocks);
+    void InstallPeers(const std::vector<SharedBytes>& blocks, Ptr<Transport> transport);
     void InstallClients();
     const Participant& GetPeer(const std::string& organization, uint32_t number) const;
     Ptr<GrpcClient> Connect(const FabricEnvironment& environment, const Participant& gateway);
@@ -325,6 +331,7 @@ class FabricNetwork
     std::vector<Ptr<GrpcClient>> m_connections;                       //!< of the clients
     std::map<std::string, Ptr<FabricGatewayClient>> m_administrators; //!< by channel
     std::vector<Ptr<TlsTransport>> m_tls;
+    std::shared_ptr<GossipRoster> m_roster;
 };
 
 } // namespace iotledger

@@ -80,6 +80,7 @@ struct BlockRow
     TimeCell lastCommit;
     TimeCell validation;
     TimeCell commit;
+    TimeCell confirmed;
 };
 
 /// A row of decisions.csv. @ingroup iot-ledger

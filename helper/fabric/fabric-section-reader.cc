@@ -18,6 +18,7 @@
 #include "ns3/fabric-release.h"
 #include "ns3/fabric-section.h"
 #include "ns3/ledger-cost-description.h"
+#include "ns3/ledger-size.h"
 #include "ns3/needed-components.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
@@ -360,6 +361,7 @@ class FabricSection : public Section
         point.SetDefault("fabric.costs", FabricCostProfile::NameMeasured(release.version));
         auto& ledger = point.GetSettings<LedgerSettings>();
         ledger.organizations = ReadOrganizations(point);
+        ChooseMembership(point);
         const bool onlyForwards = point.Has("anchors") && !point.Has("keyLedger") &&
                                   point.GetEntries("platform.providers").empty();
         if (hasPlatform && !onlyForwards)

@@ -19,6 +19,7 @@
 #include "ns3/fabric-orderer-costs.h"
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/freezer.h"
+#include "ns3/gossip-watch.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/ledger-waits.h"
 #include "ns3/module-workers.h"
@@ -175,6 +176,7 @@ LedgerPart::Install(int64_t stream)
                                      stream);
     }
     InstallFaults(stream);
+    m_recorder.SetNetworkThreshold(m_network.scenario.GetNumber("results.networkThreshold"));
     m_recorder.Watch(m_fabric);
     if (m_network.scenario.GetFlag("results.peerLogs"))
     {
@@ -190,6 +192,7 @@ LedgerPart::Install(int64_t stream)
         m_network.connections.Watch(participant.environment.node, participant.environment.name);
     }
     WatchResources();
+    WatchGossipLoad(m_network, m_fabric);
 }
 
 void

@@ -89,6 +89,12 @@ LedgerRecorder::Watch(const FabricNetwork& network)
 }
 
 void
+LedgerRecorder::SetNetworkThreshold(double share)
+{
+    m_blocks.SetNetworkThreshold(share);
+}
+
+void
 LedgerRecorder::WatchGuests(std::function<bool(const FabricIdentity& creator)> isGuest)
 {
     m_isGuest = std::move(isGuest);

@@ -47,6 +47,8 @@ class LedgerRecorder
 
     void Watch(const FabricNetwork& network);
 
+    void SetNetworkThreshold(double share); //!< see BlockRecorder
+
     /// Also records the invalid transactions of real programs, which only the blocks tell of.
     /// @param isGuest whether a transaction's creator is a real program
     void WatchGuests(std::function<bool(const FabricIdentity& creator)> isGuest);

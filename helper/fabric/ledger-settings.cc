@@ -92,6 +92,8 @@ MakeLedgerSettings(const ScenarioPoint& scenario)
     settings.discoveredCollections = scenario.GetTexts("workload.collectionNames");
     settings.onlyFirstPeerPulls = scenario.GetText("fabric.gossip.orgLeader") == "first";
     settings.epoch = ReadStartDate(scenario);
+    settings.isMembershipLoad = scenario.GetFlag("fabric.gossip.enabled") &&
+                                scenario.GetText("fabric.gossip.membership") == "load";
     settings.hasTls = scenario.GetText("network.transport") == "tls";
     settings.hasMutualTls = scenario.GetText("network.tls.mutual") == "true";
     return settings;

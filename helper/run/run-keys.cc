@@ -283,7 +283,10 @@ LoadRow::Describe()
             "data from other peers). A BFT leader has the kind consensus: the share of time in "
             "which it decides blocks, one at a time, where a half-full block counts half. "
             "Under load, devices have the kind verification (operations that wait until the device "
-            "has verified the keys of earlier ones)."),
+            "has verified the keys of earlier ones). If fabric.gossip.membership is load, peers "
+            "have the kinds gossip-cpu, gossip-sending and gossip-receiving: the share of a host's "
+            "cores and of each direction of a link that alive and state messages take. gossip-cpu "
+            "does not include waking up and garbage collection."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The node of this role with the highest utilization during the sampling interval. For "

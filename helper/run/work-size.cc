@@ -78,6 +78,18 @@ WorkRow::Describe()
             "1 if the load is not known before the run, and the other columns are guesses; "
             "otherwise 0. The load is unknown if a plug-in, a real program or a rate controller's "
             "feedback decides it."),
+        Column("ledger_s", &Row::ledgerSeconds, "s",
+            "How long a ledger runs: duration_s, or its two pauses at the start and the rounds of "
+            "its workload, whichever is longer."),
+        Column("blocks", &Row::blocks, "",
+            "Blocks that the workload's transactions fill, by their count and the batch timeout."),
+        Column("gossip_connections", &Row::gossipConnections, "",
+            "Connections between peers for alive and state messages."),
+        Column("gossip_messages", &Row::gossipMessages, "",
+            "Alive and state messages that peers receive."),
+        Column("gossip_tasks", &Row::gossipTasks, "",
+            "CPU tasks that stand for these messages if fabric.gossip.membership is load. The two "
+            "columns before this one are then 0."),
     });
     // clang-format on
     return table;
@@ -131,6 +143,15 @@ MeasureWork(const ScenarioPoint& point)
     row.receptions = RoundAmount(work.receptions);
     row.sleepingReceptions = RoundAmount(work.sleepingReceptions);
     row.isOpenEnded = work.isOpenEnded || !point.GetOwnParts().empty() ? 1 : 0;
+    if (work.servers > 0)
+    {
+        const double length = std::max(seconds, work.roundSeconds);
+        row.ledgerSeconds = RoundAmount(length);
+        row.blocks = RoundAmount(work.blocks);
+        row.gossipConnections = RoundAmount(work.gossipConnections);
+        row.gossipMessages = RoundAmount(work.gossipMessages * length);
+        row.gossipTasks = RoundAmount(work.gossipTasks * length);
+    }
     return row;
 }
 

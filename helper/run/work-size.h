@@ -43,7 +43,7 @@ struct WorkRow
     uint64_t beacons{0};
     uint64_t receptions{0};
     uint64_t sleepingReceptions{0};
-    uint64_t isOpenEnded{0}; //!< 1 or 0
+    uint64_t isOpenEnded{0};   //!< 1 or 0
     uint64_t ledgerSeconds{0}; //!< [s]
     uint64_t blocks{0};
     uint64_t gossipConnections{0};

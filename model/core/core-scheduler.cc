@@ -66,6 +66,7 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
     }
     RunQueue::Work work{duration, std::move(done), m_submitted++};
     work.queued = DirectSimulator::GetSteps();
+    work.tasks = tasks;
     if (queue->IsIdle())
     {
         work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores, tasks);
@@ -168,7 +169,8 @@ CoreScheduler::Run(RunQueue& queue)
         }
     }
     work.life = queue.life;
-    const Time run = m_settings.fair ? std::min(work.left, m_settings.slice) : work.left;
+    const Time slice = ScaleTime(m_settings.slice, work.tasks);
+    const Time run = m_settings.fair ? std::min(work.left, slice) : work.left;
     work.left -= run;
     if (work.kind == RunQueue::Work::Kind::TASK)
     {

@@ -47,6 +47,7 @@ class RunQueue : public SimpleRefCount<RunQueue>
         std::optional<Time> begun{}; //!< when it got its thread, if it has one
         uint64_t life{0};            //!< RunQueue::life when it ran; after a kill it is outdated
         int64_t queued{0};           //!< [steps of Time] when a task last began to wait
+        double tasks{1};             //!< that it stands for; each has a slice
     };
 
     uint32_t threads{0};       //!< tasks that run at once; 0: as many as there are cores

@@ -278,7 +278,7 @@ def test_the_label_of_each_quantity_names_that_quantity():
     for _, definition in definitions.declared():
         name = definition.names[0].replace("<work>", "reading")
         name = name.replace("<role>", "peer").replace("<host>", "sensor")
-        name = name.replace("<group>", "sensor")
+        name = name.replace("<group>", "sensor").replace("<label>", "write")
         if label := definition.label_of(name):
             assert conditions.parse_term(f"max {label}")[1::3] == ("max", name)
 

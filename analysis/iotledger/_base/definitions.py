@@ -680,6 +680,14 @@ _ROUNDS = Family(
             evaluate="of a query, which is its only one",
         ),
         Definition("<label>.commit", "s", "the sum of the stages cut, agree and validate"),
+        Definition(
+            "<label>.confirmation",
+            "s",
+            "the time from the client's call until the share results.networkThreshold of the "
+            "channel's peers has committed the transaction, over the transactions with the code "
+            "VALID. It never ends for one that too few peers have committed by the end of the run",
+            label="confirmation latency of <label>",
+        ),
         _success("<label>", "a transaction or query counts as 1 if it succeeded"),
         Definition("<label>.envelope", "B", "the size of each transaction that was endorsed"),
         _throughput("<label>"),

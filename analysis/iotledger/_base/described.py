@@ -909,6 +909,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "Time that a peer took to commit the validated block, averaged over the peers. A real peer "
                 "reports this time in the log line 'Committed block'."),
+            "confirmed_s": (
+                "real", "s",
+                "When the share results.networkThreshold of the channel's peers, rounded up, had committed the "
+                "block. Peers that are down count among the channel's peers. A commit that has stored the block, "
+                "but is under way when the run ends, counts as ending then."),
         },
     },
     "caliper": {
@@ -1317,7 +1322,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 " wait for private data from other peers). A BFT leader has the kind consensus: the share of time"
                 " in which it decides blocks, one at a time, where a half-full block counts half. Under load, "
                 "devices have the kind verification (operations that wait until the device has verified the keys "
-                "of earlier ones)."),
+                "of earlier ones). If fabric.gossip.membership is load, peers have the kinds gossip-cpu, "
+                "gossip-sending and gossip-receiving: the share of a host's cores and of each direction of a link"
+                " that alive and state messages take. gossip-cpu does not include waking up and garbage "
+                "collection."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
@@ -2232,6 +2240,19 @@ TABLES: dict[str, dict[str, Any]] = {
                 "integer", "",
                 "1 if the load is not known before the run, and the other columns are guesses; otherwise 0. The "
                 "load is unknown if a plug-in, a real program or a rate controller's feedback decides it."),
+            "ledger_s": (
+                "integer", "s",
+                "How long a ledger runs: duration_s, or its two pauses at the start and the rounds of its "
+                "workload, whichever is longer."),
+            "blocks": (
+                "integer", "",
+                "Blocks that the workload's transactions fill, by their count and the batch timeout."),
+            "gossip_connections": ("integer", "", "Connections between peers for alive and state messages."),
+            "gossip_messages": ("integer", "", "Alive and state messages that peers receive."),
+            "gossip_tasks": (
+                "integer", "",
+                "CPU tasks that stand for these messages if fabric.gossip.membership is load. The two columns "
+                "before this one are then 0."),
         },
     },
 }

@@ -20,21 +20,28 @@ SECONDS = {
     "real key": (0.52, 0.52),
     "message": (76e-6, 4.7e-6),
     "packet": (58e-6, 0.0),
-    "ledger": (0.42, 0.79),
-    "second of a server": (1.4e-3, 0.28e-3),
-    "query": (480e-6, 33e-6),
-    "write at a server": (980e-6, 76e-6),
+    "ledger": (0.26, 0.13),
+    "second of a server": (0.18e-3, 0.25e-3),
+    "query": (550e-6, 230e-6),
+    "write": (5.5e-3, 0.83e-3),
+    "write at a server": (220e-6, 30e-6),
+    "block at a server": (120e-6, 120e-6),
+    "gossip connection": (660e-6, 490e-6),
+    "gossip message": (550e-6, 28e-6),
+    "gossip task": (110e-6, 4.9e-6),
     "notification": (15e-6, 15e-6),
     "reception": (43e-6, 43e-6),
     "sleeping reception": (1.6e-6, 1.6e-6),
 }
 FIDELITIES = ("packet", "message")
-OF_LOAD = ("message", "packet", "query", "write at a server")  # what grows with the offered load
+# What grows with the offered load.
+OF_LOAD = ("message", "packet", "query", "write", "write at a server", "block at a server")
 
 
 def amounts(scenario: Any) -> dict[str, float]:
     """Return how much of each kind of work in SECONDS a run has."""
     work = scenario.work
+    writes = work.transactions - work.queries
     return {
         "run": 1,
         "node": work.nodes,
@@ -43,9 +50,14 @@ def amounts(scenario: Any) -> dict[str, float]:
         "message": work.messages + work.pings,
         "packet": work.packets,
         "ledger": min(work.servers, 1),
-        "second of a server": work.servers * work.duration_s,
+        "second of a server": work.servers * work.ledger_s,
         "query": work.queries,
-        "write at a server": (work.transactions - work.queries) * work.servers,
+        "write": writes,
+        "write at a server": writes * work.servers,
+        "block at a server": work.blocks * work.servers,
+        "gossip connection": work.gossip_connections,
+        "gossip message": work.gossip_messages,
+        "gossip task": work.gossip_tasks,
         "notification": work.notifications,
         "reception": work.receptions,
         "sleeping reception": work.sleeping_receptions,
@@ -71,6 +83,10 @@ def load_seconds(scenario: Any) -> float:
 
 def expected_gain(scenario: Any) -> float:
     """Return how many times faster a long run is at message level than at packet level."""
-    main_kind = "write at a server" if scenario.has("fabric") else "message"
-    at_packet_level, at_message_level = SECONDS[main_kind]
+    unit = {"message": 1}
+    if scenario.has("fabric"):
+        unit = {"write": 1, "write at a server": scenario.work.servers}
+    at_packet_level, at_message_level = (
+        sum(amount * SECONDS[kind][level] for kind, amount in unit.items()) for level in (0, 1)
+    )
     return at_packet_level / at_message_level

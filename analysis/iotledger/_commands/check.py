@@ -121,6 +121,8 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     )
     if effort.total > speedups.SLOW_SECONDS and (advice := speedups.advise(scenario, points)):
         print(f"       {advice}")
+    if advice := speedups.suggest_membership(scenario, points):
+        print(f"       {advice}")
     if effort.longest >= LONG_SECONDS and _is_mostly_wifi(scenario.at_point(points[-1].values)):
         print(
             "       Wi-Fi frames take most of it. The link profile wifi is much faster, but has no "

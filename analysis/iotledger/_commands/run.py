@@ -157,6 +157,8 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         return refuse(error)
     _keep_source(options.scenario, plan)
     warn(scenario.warnings)
+    if advice := speedups.suggest_membership(scenario, plan.points):
+        print(f"note: {advice}", file=sys.stderr)
     try:
         shown = partial(
             progress.for_stream,

@@ -96,6 +96,7 @@ PHRASES = {
     r"\bafter (the )?warm-?up\b|\bsteady-state\b": STEADY,
     rf"^peak (?=(\S+ )?({'|'.join([*UTILIZATIONS, MEMORY])})\b)": "max ",
     r"^the ": "",
+    r"\bconfirmation latency\b(?! of )": "confirmation",
     rf"\b(of )?{BUSIEST_NODE}\b": "",
     rf"\b({'|'.join(UTILIZATIONS)}) (use|utili[sz]ation)\b": r"\1",
 }

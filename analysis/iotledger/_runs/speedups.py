@@ -17,6 +17,7 @@ from .._base.traces import Traces
 
 SLOW_SECONDS = 300.0  # from which on a smaller experiment is suggested too
 LEAST_GAIN = 1.2  # of a setting that is worth naming; our choice
+LEAST_SAVING = 10.0  # [s] of CPU time, from which on membership as load is suggested; our choice
 SHORTER = 0.1  # the length of the load in a first look
 
 Settings = Mapping[str, str]  # YAML texts by key
@@ -24,8 +25,7 @@ Settings = Mapping[str, str]  # YAML texts by key
 
 def advise(scenario: Any, points: Sequence[Point], traces: Traces = Traces()) -> str:
     """Return how to run a `_core.Scenario` faster, or nothing. Its longest point is judged."""
-    longest = scenario.at_point(max(points, key=lambda point: point.cost).values)
-    swept = {axis.key.rpartition(".")[2] for axis in scenario.axes}
+    longest, swept = _find_longest(scenario, points)
     models = [{"crypto.execution": "modelled"}]
     if not (traces.pcap or traces.netanim or scenario.has("wifi")):
         models.append({"network.fidelity": "message"})
@@ -40,6 +40,22 @@ def advise(scenario: Any, points: Sequence[Point], traces: Traces = Traces()) ->
         if settings:
             advice.append(f"a first look is {_tell(gain * scenario.repetitions, settings)}")
     return "; ".join(advice)
+
+
+def suggest_membership(scenario: Any, points: Sequence[Point]) -> str:
+    """Return how much faster membership gossip is as a load, or nothing if it saves little."""
+    if not scenario.has("fabric"):
+        return ""
+    longest, swept = _find_longest(scenario, points)
+    faster, settings, gain = _choose(longest, [{"fabric.gossip.membership": "load"}], swept)
+    saving = (expected_seconds(longest) - expected_seconds(faster)) * scenario.repetitions
+    return f"{_tell(gain, settings)} (doc/many-peers.rst)" if saving >= LEAST_SAVING else ""
+
+
+def _find_longest(scenario: Any, points: Sequence[Point]) -> tuple[Any, set[str]]:
+    """Return the longest point, and the last steps of the swept keys."""
+    longest = scenario.at_point(max(points, key=lambda point: point.cost).values)
+    return longest, {axis.key.rpartition(".")[2] for axis in scenario.axes}
 
 
 def _shorter_loads(scenario: Any) -> Iterator[Settings]:

@@ -15,7 +15,7 @@ from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
 from .._store import old_results
-from . import events, steady
+from . import events, ordering, steady
 from .periods import RUN
 from .subject import Subject, Tables, once
 
@@ -57,6 +57,23 @@ class Load(Subject):
     """Samples of the busiest cores, links, disks and queues."""
 
     name = "load"
+
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        """Say where membership gossip saturates a peer."""
+        if not tables.load["kind"].str.startswith("gossip-").any():
+            return
+        saturated = {}
+        for point, used in of_points(tables).items():
+            if use := next((use for use in used if use.is_saturated_by_gossip), None):
+                saturated[point] = use
+        if saturated:
+            use = saturated[min(saturated)]
+            place = ordering.where(tables, pd.DataFrame({"point": sorted(saturated)}))
+            yield (
+                f"membership gossip saturates {NAMES[use.kind].format(use.node)}{place}. This "
+                "limit of Fabric grows with the peers. As a load, gossip does not queue without "
+                "bound, so latency and failures may be too low there; see doc/many-peers.rst"
+            )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Names what was full, where anything was."""
@@ -129,6 +146,7 @@ class Use(NamedTuple):
     # The range of `busy` that the samples allow, since the first and last reach beyond the period.
     low: float = 0.0
     high: float = 0.0
+    gossip: float = 0.0  # the share of the busy time that membership gossip takes, if it is a load
 
     @property
     def name(self) -> str:
@@ -136,7 +154,14 @@ class Use(NamedTuple):
         name = NAMES[self.kind].format(self.node or self.queue)
         if self.couchdb:
             name += f" ({percent(self.couchdb)} of its load is CouchDB)"
+        if self.is_saturated_by_gossip:
+            name += f" ({percent(self.gossip)} of its load is membership gossip)"
         return name
+
+    @property
+    def is_saturated_by_gossip(self) -> bool:
+        """Whether it is saturated, and gossip takes more of it than all other work."""
+        return self.busy >= FULL and self.gossip > 1 - self.gossip
 
 
 def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
@@ -168,6 +193,7 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
             found[point][key] = _combine(found[point].get(key, use), use)
     for of_point in found.values():
         _add_couchdb(of_point)
+        _add_gossip(of_point)
     return {point: _rank(of_point) for point, of_point in found.items()}
 
 
@@ -218,16 +244,31 @@ def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
     couchdb = found.pop(("couchdb", "peer"), None)
     if couchdb is None:
         return
-    busy_cpus = [key for key, use in found.items() if use.kind == "cpu" and use.busy > 0]
-    cpus = [key for key in busy_cpus if found[key].node == couchdb.node]
-    if not cpus:
-        cpus = [key for key in busy_cpus if key == ("cpu", "peer")]
-    if not cpus:
+    key = _find_resource(found, "cpu", couchdb.node)
+    if key is None:
         return
-    cpu = found[cpus[0]]
-    found[cpus[0]] = cpu._replace(couchdb=min(couchdb.busy / cpu.busy, 1.0))
+    cpu = found[key]
+    found[key] = cpu._replace(couchdb=min(couchdb.busy / cpu.busy, 1.0))
     if cpu.busy >= FULL:
         found.pop(("commit", "peer"), None)
+
+
+def _add_gossip(found: dict[tuple[str, str], Use]) -> None:
+    """Make the load of membership gossip a share of the peers' CPUs and links."""
+    for kind in ("cpu", "sending", "receiving"):
+        gossip = found.pop((f"gossip-{kind}", "peer"), None)
+        if gossip and (key := _find_resource(found, kind, gossip.node)):
+            found[key] = found[key]._replace(gossip=min(gossip.busy / found[key].busy, 1.0))
+
+
+def _find_resource(
+    found: dict[tuple[str, str], Use], kind: str, node: str
+) -> tuple[str, str] | None:
+    """Return the key of a peer's busy resource. A shared machine may stand under another role."""
+    busy = [key for key, use in found.items() if use.kind == kind and use.busy > 0]
+    of_node = [key for key in busy if found[key].node == node]
+    of_peers = [key for key in busy if key == (kind, "peer")]
+    return next(iter(of_node + of_peers), None)
 
 
 def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use]]:

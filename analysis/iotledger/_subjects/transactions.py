@@ -36,6 +36,7 @@ OF_DEVICES = "devices"  # the round of devices that users programmed
 OF_PLATFORM = "platform"  # that of the platform's devices and applications
 OF_TRAFFIC = "traffic"  # that of the subscribers that anchor readings
 OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, OF_TRAFFIC, "keyVerification")  # no workload's, and so not in caliper.csv
+MOST_COMPARED_PEERS = 100  # Androulaki et al., EuroSys 2018; see doc/many-peers.rst
 MOST_ERRORS, LONGEST = 2, 130  # that notes quote, and the characters of each
 MOST_NAMED = 12  # rounds with further errors
 HINTS = {Cause.NO_RICH_QUERIES: "; set fabric.stateDatabase: CouchDB",
@@ -77,7 +78,7 @@ class Transactions(Activity):
         return rows.assign(
             success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
             attempt_s=rows["attempt_s"].fillna(rows["submit_s"]), committed_s=committed,
-            cut_s=cut.where(is_known), agreed_s=agreed.where(is_known))
+            cut_s=cut.where(is_known), agreed_s=agreed.where(is_known), confirmed_s=block["confirmed_s"].astype(float))
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         return rows["success"]
@@ -106,6 +107,9 @@ class Transactions(Activity):
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Quotes the most frequent errors that chaincodes returned, since their codes say only ABORTED or UNKNOWN."""
         yield from super().warnings(tables)
+        peers = tables.nodes[tables.nodes["role"] == "peer"].groupby(["point", "run"])["count"].sum()
+        if (peers > MOST_COMPARED_PEERS).any():
+            yield f"figures for more than {MOST_COMPARED_PEERS} peers are extrapolated beyond all measurements that the model was compared with"
         failed = tables.events[tables.events["event"] == "failed"]
         errors: Counter[tuple[str, str, str]] = Counter()
         for label, code, message, count in zip(failed["round"], failed["cause_code"], failed["message"], failed["count"]):
@@ -172,6 +176,7 @@ class Transactions(Activity):
             for stage, times in steps(writes, self.begin, STAGES).items():
                 yield Quantity(point, f"{label}.{stage}", times, writes)
             yield Quantity(point, f"{label}.commit", writes["committed_s"] - writes["ordered_s"], writes)
+            yield Quantity(point, f"{label}.confirmation", writes["confirmed_s"] - writes[self.begin], writes)
             reads = good[good["kind"] == "read"]
             yield Quantity(point, f"{label}.evaluate", reads["latency_s"], reads)
             yield Quantity(point, f"{label}.success", own["success"], own)
@@ -338,6 +343,9 @@ def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
     blocks = tables.blocks.drop_duplicates(["point", "run", "channel", "number"]).rename(columns={"number": "block"})
     if blocks.empty:
         return blocks.reindex(rows.index)
+    # Every run confirms the chaincode's definition, unless it is of a release that did not record that.
+    is_recorded = blocks.groupby(["point", "run"])["confirmed_s"].transform("count") > 0
+    blocks = blocks.assign(confirmed_s=blocks["confirmed_s"].mask(is_recorded & blocks["confirmed_s"].isna(), np.inf))
     only = {point: own.iloc[0] for point, own in blocks.groupby("point")["channel"] if own.nunique() == 1}
     keys = {"point": float, "run": float, "block": float, "channel": str}
     own = rows[list(keys)].assign(channel=rows["channel"].where(rows["channel"] != "", rows["point"].map(only)))

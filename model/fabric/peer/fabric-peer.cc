@@ -424,9 +424,10 @@ FabricPeer::SetPeers(std::vector<FabricEndpoint> peers)
 }
 
 void
-FabricPeer::SharePeers(std::shared_ptr<const PeerList> peers)
+FabricPeer::SharePeers(std::shared_ptr<const PeerList> peers, std::shared_ptr<GossipRoster> roster)
 {
     m_peers = std::move(peers);
+    m_roster = std::move(roster);
 }
 
 int64_t
@@ -541,6 +542,7 @@ FabricPeer::DoDispose()
         m_running = nullptr;
     }
     m_ledgers.clear();
+    m_roster = nullptr;
     m_environment = {};
     m_chaincodeProcess = nullptr;
     Application::DoDispose();
@@ -579,6 +581,7 @@ FabricPeer::StartApplication()
     m_running = std::make_shared<PeerNode>(std::move(runtime),
                                            m_ledgers,
                                            m_peers,
+                                           m_roster,
                                            m_orderers,
                                            m_incarnation);
     IOT_LOG_INFO(FabricPeer, m_environment.name << " started");

@@ -29,6 +29,7 @@ namespace iotledger
 
 class Chaincode;
 class FabricLedger;
+class GossipRoster;
 class PeerList;
 class PeerNode;
 struct PeerLedger;
@@ -91,7 +92,8 @@ class FabricPeer : public Application,
     /// Sets the addresses of the other peers, of all organisations.
     void SetPeers(std::vector<FabricEndpoint> peers);
     /// The same with a list that all peers share, and that may have this peer too. Internal.
-    void SharePeers(std::shared_ptr<const PeerList> peers);
+    /// @param roster null unless membership gossip is a load
+    void SharePeers(std::shared_ptr<const PeerList> peers, std::shared_ptr<GossipRoster> roster);
 
     int64_t AssignStreams(int64_t first); //!< @return how many it took
 
@@ -144,6 +146,7 @@ class FabricPeer : public Application,
     Ptr<UniformRandomVariable> m_jitter; //!< of reconnections
     std::vector<FabricEndpoint> m_orderers;
     std::shared_ptr<const PeerList> m_peers;
+    std::shared_ptr<GossipRoster> m_roster;
     std::map<std::string, std::shared_ptr<PeerLedger>> m_ledgers; //!< by channel; outlive a crash
     std::shared_ptr<PeerNode> m_running;                          //!< null: not running
     uint64_t m_incarnation{0}; //!< time of its last start [ns] since 1970-01-01 UTC

@@ -47,6 +47,10 @@ class GossipComm
 
     virtual void Start(GrpcServer& server, Received received) = 0;
 
+    virtual void Stop() //!< the peer has crashed, and its server has stopped
+    {
+    }
+
     /// Charges the CPU time of sending, and then sends. It does nothing if the address of
     /// @p endpoint was not given.
     virtual void Send(const std::string& endpoint, const SharedBytes& envelope) = 0;

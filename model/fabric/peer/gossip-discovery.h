@@ -25,8 +25,8 @@ namespace iotledger
  * @brief What a peer knows of the other peers: which are alive, and how high their ledgers are.
  * Internal.
  *
- * GossipExchange learns it from messages. GossipLoad looks it up, and charges what the messages
- * would cost.
+ * GossipExchange learns it from messages. GossipLookup looks it up, where membership gossip is a
+ * load.
  */
 class GossipDiscovery
 {
@@ -57,6 +57,10 @@ class GossipDiscovery
     virtual ~GossipDiscovery() = default;
 
     virtual void Start() = 0;
+
+    virtual void Stop() //!< the peer has crashed
+    {
+    }
 
     /// Handles an envelope if it is about membership or heights. @return whether it is
     virtual bool Handle(const SharedBytes& envelope, GossipOrigin& origin) = 0;

@@ -62,6 +62,10 @@ class GossipMembership
     using Members = std::map<std::string, Member>; //!< by pki-id
     using Selection = std::vector<const Members::value_type*>;
 
+    GossipMembership() = default;
+    GossipMembership(const GossipMembership&) = delete; // it points into its own members
+    GossipMembership& operator=(const GossipMembership&) = delete;
+
     /// Takes an alive message in. @return whether it is newer than what was known
     bool Hear(const std::string& pkiId, const Member& member);
 

@@ -8,6 +8,7 @@
 
 #include "gossip-envelope.h"
 #include "gossip-exchange.h"
+#include "gossip-lookup.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -25,6 +26,7 @@ IOT_LOG_SHARED_COMPONENT_DEFINE(GossipService);
 GossipService::GossipService(const PeerRuntime& runtime,
                              const GossipSelf::Channels& channels,
                              const PeerList& peers,
+                             GossipRoster* roster,
                              uint64_t incarnation,
                              BlockCallback block)
     : m_runtime(runtime),
@@ -32,8 +34,17 @@ GossipService::GossipService(const PeerRuntime& runtime,
       m_self(runtime, channels, incarnation),
       m_onBlock(std::move(block))
 {
-    m_comm = std::make_unique<GrpcGossipComm>(m_self, peers);
-    m_discovery = std::make_unique<GossipExchange>(m_self, *m_comm, peers);
+    if (roster)
+    {
+        auto comm = std::make_unique<PlainGossipComm>(runtime, *roster);
+        m_discovery = std::make_unique<GossipLookup>(m_self, *comm, *roster);
+        m_comm = std::move(comm);
+    }
+    else
+    {
+        m_comm = std::make_unique<GrpcGossipComm>(m_self, peers);
+        m_discovery = std::make_unique<GossipExchange>(m_self, *m_comm, peers);
+    }
 }
 
 void
@@ -48,6 +59,13 @@ GossipService::Start(GrpcServer& server)
     {
         m_runtime.Every(m_runtime.settings.pullInterval, [this] { AskMissingBlocks(); });
     }
+}
+
+void
+GossipService::Stop()
+{
+    m_discovery->Stop();
+    m_comm->Stop();
 }
 
 const GossipDiscovery&

@@ -28,6 +28,8 @@ namespace ns3
 namespace iotledger
 {
 
+class GossipRoster;
+
 /**
  * @brief The gossip of a peer: it spreads blocks, and carries private data. Internal.
  *
@@ -66,13 +68,16 @@ class GossipService
         uint64_t height;      //!< [block] as last told
     };
 
+    /// @param roster null unless membership gossip is a load
     GossipService(const PeerRuntime& runtime,
                   const GossipSelf::Channels& channels,
                   const PeerList& peers,
+                  GossipRoster* roster,
                   uint64_t incarnation,
                   BlockCallback block);
 
     void Start(GrpcServer& server);
+    void Stop();
 
     const GossipDiscovery& GetDiscovery() const;
 

@@ -19,44 +19,17 @@ namespace ns3
 namespace iotledger
 {
 
-namespace
-{
-
-std::unique_ptr<GossipService>
-MakeGossip(const PeerRuntime& runtime,
-           const Endorser::Channels& channels,
-           const PeerList& peers,
-           uint64_t incarnation,
-           GossipService::BlockCallback block)
-{
-    return runtime.settings.isGossipEnabled ? std::make_unique<GossipService>(runtime,
-                                                                              channels,
-                                                                              peers,
-                                                                              incarnation,
-                                                                              std::move(block))
-                                            : nullptr;
-}
-
-} // namespace
-
 PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
                    const Ledgers& ledgers,
                    std::shared_ptr<const PeerList> peers,
+                   std::shared_ptr<GossipRoster> roster,
                    const std::vector<FabricEndpoint>& orderers,
                    uint64_t incarnation)
     : m_runtime(std::move(runtime)),
       m_peers(std::move(peers)),
+      m_roster(std::move(roster)),
       m_orderers(orderers),
-      m_gossip(MakeGossip(*m_runtime,
-                          m_channels,
-                          *m_peers,
-                          incarnation,
-                          [this](const std::string& channel,
-                                 uint64_t number,
-                                 const SharedBytes& block,
-                                 const std::string& source) {
-                              m_inflows.at(channel).intake->AddFromGossip(number, block, source);
-                          })),
+      m_gossip(MakeGossip(incarnation)),
       m_distributor(*m_runtime, m_gossip.get(), *m_peers),
       m_puller(*m_runtime, m_gossip.get()),
       m_endorser(*m_runtime, m_channels, m_distributor),
@@ -78,6 +51,27 @@ PeerNode::PeerNode(std::unique_ptr<PeerRuntime> runtime,
 }
 
 PeerNode::~PeerNode() = default;
+
+std::unique_ptr<GossipService>
+PeerNode::MakeGossip(uint64_t incarnation)
+{
+    if (!m_runtime->settings.isGossipEnabled)
+    {
+        return nullptr;
+    }
+    const auto takeBlock = [this](const std::string& channel,
+                                  uint64_t number,
+                                  const SharedBytes& block,
+                                  const std::string& source) {
+        m_inflows.at(channel).intake->AddFromGossip(number, block, source);
+    };
+    return std::make_unique<GossipService>(*m_runtime,
+                                           m_channels,
+                                           *m_peers,
+                                           m_roster.get(),
+                                           incarnation,
+                                           takeBlock);
+}
 
 void
 PeerNode::Join(const std::string& name, PeerLedger& kept)
@@ -176,6 +170,10 @@ PeerNode::Stop()
 {
     m_runtime->Stop();
     m_server->Stop();
+    if (m_gossip)
+    {
+        m_gossip->Stop();
+    }
 }
 
 void

@@ -44,6 +44,7 @@ class PeerNode
     PeerNode(std::unique_ptr<PeerRuntime> runtime,
              const Ledgers& ledgers,
              std::shared_ptr<const PeerList> peers,
+             std::shared_ptr<GossipRoster> roster,
              const std::vector<FabricEndpoint>& orderers,
              uint64_t incarnation);
     ~PeerNode();
@@ -72,6 +73,7 @@ class PeerNode
         std::unique_ptr<BlocksProvider> provider;
     };
 
+    std::unique_ptr<GossipService> MakeGossip(uint64_t incarnation); //!< null: it is switched off
     void AddInflow(const std::string& name, PeerChannel& channel);
     void HandleProposal(const SharedBytes& request, const std::shared_ptr<ServedCall>& call);
     void HandlePrivateData(PeerChannel* channel,
@@ -81,6 +83,7 @@ class PeerNode
 
     std::unique_ptr<PeerRuntime> m_runtime;
     std::shared_ptr<const PeerList> m_peers;
+    std::shared_ptr<GossipRoster> m_roster; //!< null unless membership gossip is a load
     std::vector<FabricEndpoint> m_orderers;
     Endorser::Channels m_channels;
     std::unique_ptr<GossipService> m_gossip;       //!< null: switched off

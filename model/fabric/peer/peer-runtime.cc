@@ -125,10 +125,16 @@ PeerRuntime::Draw(uint32_t bound) const
     return bound < 2 ? 0 : m_random->GetInteger(0, bound - 1);
 }
 
+double
+PeerRuntime::DrawShare() const
+{
+    return m_random->GetValue(0, 1);
+}
+
 std::vector<uint32_t>
 PeerRuntime::Sample(uint32_t count, uint32_t bound, const std::function<bool(uint32_t)>& fits) const
 {
-    // The first steps of a Fisher-Yates shuffle (Knuth, TAOCP volume 2, section 3.4.2, algorithm P).
+    // The first steps of a Fisher-Yates shuffle (Knuth, TAOCP 2, section 3.4.2, algorithm P).
     std::map<uint32_t, uint32_t> moved; // the numbers that are not at their own place, by place
     const auto getAt = [&moved](uint32_t place) {
         const auto found = moved.find(place);

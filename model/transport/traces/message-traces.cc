@@ -36,15 +36,6 @@ class TappingTransport : public Transport
         return channel;
     }
 
-    Ptr<MessageChannel> ConnectAtOnce(Ptr<Node> node,
-                                      const Address& remote,
-                                      std::shared_ptr<const MessageFraming> framing) override
-    {
-        const auto channel = m_below->ConnectAtOnce(node, remote, std::move(framing));
-        channel->SetTap(m_tap);
-        return channel;
-    }
-
     void Listen(Ptr<Node> node,
                 uint16_t port,
                 std::shared_ptr<const MessageFraming> framing,

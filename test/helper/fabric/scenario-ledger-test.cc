@@ -466,9 +466,9 @@ TEST(ScenarioLedger, RefusesTimesThatStopTheClockAndCountsThatNoMachineHolds)
               "f.yaml:1: fabric.orderers: expected a whole number, from 1 to 1000, got '1001'");
     EXPECT_EQ(ErrorOf(MakeLedger("channels: 1001", "")),
               "f.yaml:1: fabric.channels: expected a whole number, from 1 to 1000, got '1001'");
-    EXPECT_EQ(ErrorOf(MakeLedger("organizations: [{ name: A, peers: 1001 }]", "")),
-              "f.yaml:1: fabric.organizations[].peers: expected a whole number, from 1 to 1000, "
-              "got '1001'");
+    EXPECT_EQ(ErrorOf(MakeLedger("organizations: [{ name: A, peers: 5001 }]", "")),
+              "f.yaml:1: fabric.organizations[].peers: expected a whole number, from 1 to 5000, "
+              "got '5001'");
     EXPECT_EQ(ErrorOf(MakeLedger("", "workers: 10001,")),
               "f.yaml:2: workload.workers: expected a whole number, from 1 to 10000, got '10001'");
     EXPECT_EQ(ErrorOf(MakeLedger("", "clients: 4294967295,")),

@@ -260,3 +260,31 @@ TEST(Process, EachMillisecondOfATaskVariesByItself)
 
     EXPECT_NEAR(std::sqrt(squares / TASKS), std::sqrt(1.0 / 3) / 10, 0.006);
 }
+
+// Tasks at Poisson times, and a quarter as many that stand for four each.
+TEST(Process, MergedTasksTakeTheCpuTimeOfSingleOnes)
+{
+    const auto measure = [](int merged) {
+        ProcessWorld world(1);
+        const auto process = world.MakeProcess();
+        process->SetAttribute("WakeUpCost", TimeValue(MicroSeconds(80)));
+        process->SetAttribute("SleepCost", TimeValue(MicroSeconds(50)));
+        const auto gaps = CreateObject<ExponentialRandomVariable>();
+        gaps->SetStream(1);
+        Time arrival;
+        for (int task = 0; task < 8000; task += merged)
+        {
+            arrival += Seconds(gaps->GetValue(1e-3 * merged, 0));
+            Simulator::Schedule(arrival, [process, merged] {
+                process->SubmitMerged(MicroSeconds(100), merged, nullptr);
+            });
+        }
+        Simulator::Run();
+        return process->GetBusyTime().GetSeconds();
+    };
+
+    const double single = measure(1);
+
+    EXPECT_GT(single, 8000 * 180e-6); // most of them wake the process up
+    EXPECT_NEAR(measure(4), single, 0.05 * single);
+}

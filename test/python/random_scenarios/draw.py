@@ -19,7 +19,7 @@ Settings = dict[str, Any]  # values by key, as Scenario.set takes them; a value 
 # What decides which code runs: said more often than other keys.
 MODES = ("network.transport", "network.link.loss", "crypto.execution", "mqtt.qos", "mqtt.webSocket",
          "mqtt.protocolVersion", "keyVerification.registration", "keyVerification.verification.type",
-         "results.warmUp", "results.ledgerContents")
+         "results.warmUp", "results.ledgerContents", "fabric.gossip.membership")
 REFUSAL = re.compile(r".+: .+: (expected .+|.+; add .+)")  # place, key, what was expected or is to be added
 
 

@@ -350,7 +350,7 @@ def _rounds(run: Run) -> Groups:
     for label, rows in by(run["transactions"], "round").items():
         for row in rows:
             block = blocks.get((row["channel"], row["block"]), {})
-            row.update(cut_s=block.get("cut_s", ""), agreed_s=block.get("agreed_s", ""))
+            row.update({name: block.get(name, "") for name in ("cut_s", "agreed_s", "confirmed_s")})
         succeeded = where(rows, code="VALID") + where(rows, kind="read", code="OK")
         yield {"label": label}, Flow(
             run, rows, "submit_s", succeeded, where(run["nodes"], role="client")
@@ -875,6 +875,10 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
                 for at, stage in enumerate("retry endorse submit cut agree validate".split())
             },
             "<label>.commit": _round_stage(3, 6),
+            "<label>.confirmation": lambda flow: [
+                float(row["confirmed_s"] or math.inf) - float(row["submit_s"])
+                for row in where(flow.succeeded, kind="write")
+            ],
             "<label>.evaluate": lambda flow: column(
                 where(flow.succeeded, kind="read"), "latency_s"
             ),

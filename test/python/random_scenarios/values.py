@@ -81,6 +81,7 @@ BOUNDS = {
     "workload.settleTime": ("0s", "100s"),
     "workload.patience": ("0s", "100s"),
     "results.interval": ("10ms", "1000s"),
+    "results.networkThreshold": ("0.01", "1"),
 }
 NAMED = {  # values of keys whose range the schema does not know
     "crypto.profile": ("x86-server", "raspberry-pi-4", "esp32", "epyc-go-1.19"),

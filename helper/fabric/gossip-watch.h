@@ -1,0 +1,25 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef GOSSIP_WATCH_H
+#define GOSSIP_WATCH_H
+
+namespace ns3
+{
+namespace iotledger
+{
+
+class FabricNetwork;
+struct SharedNetwork;
+
+/// If membership gossip is a load, tells it which peers the faults of a run separate, and has
+/// load.csv show its share of their hosts and links. Internal.
+void WatchGossipLoad(SharedNetwork& network, const FabricNetwork& fabric);
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* GOSSIP_WATCH_H */

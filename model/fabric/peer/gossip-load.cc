@@ -1,0 +1,213 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "gossip-load.h"
+
+#include "gossip-spread.h"
+#include "peer-runtime.h"
+
+#include "ns3/direct-simulator.h"
+#include "ns3/msp-manager.h"
+#include "ns3/scale-time.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+constexpr double LOAD_TICK = 0.1; //!< [s]
+
+/// Bytes go to this many peers in turn. These are evenly spaced in the list of peers, so that about
+/// as many bytes cross between sites as with random peers.
+constexpr uint64_t FILLER_PARTNERS = 8;
+
+} // namespace
+
+GossipLoad::GossipLoad(const GossipSelf& self, PlainGossipComm& comm, GossipRoster& roster)
+    : m_self(self),
+      m_runtime(self.runtime),
+      m_comm(comm),
+      m_roster(roster),
+      m_place(comm.GetPlace())
+{
+}
+
+void
+GossipLoad::Start()
+{
+    EnterIsland();
+    m_runtime.Every(Seconds(LOAD_TICK), [this] { Tick(); });
+}
+
+void
+GossipLoad::Add(const GossipWork& work)
+{
+    m_new.Add(work, 1);
+}
+
+void
+GossipLoad::Tick()
+{
+    Collect();
+    if (m_roster.GetIslands() != m_islands)
+    {
+        EnterIsland();
+        Collect();
+    }
+    const auto work = std::exchange(m_new, {});
+    SendBytes(work);
+    m_owed.Add(work, 1);
+    const bool hasKeptUp = m_finished >= std::exchange(m_due, m_submitted);
+    if (hasKeptUp && m_batch.times.empty())
+    {
+        PlanTasks();
+    }
+}
+
+void
+GossipLoad::EnterIsland()
+{
+    m_islands = m_roster.GetIslands();
+    m_collected = {};
+    const auto peers = static_cast<uint32_t>(m_islands->Of(m_place).places.size());
+    const uint32_t fanout = m_runtime.settings.propagationPeers;
+    m_hopDeviation = GossipSpread({peers, peers, peers}, fanout, false).hopDeviation;
+}
+
+void
+GossipLoad::Collect()
+{
+    const auto& island = m_islands->Of(m_place);
+    auto total = island.ofAll;
+    for (const auto& [channel, work] : island.ofMembers)
+    {
+        total.Add(work, static_cast<double>(m_self.channels.count(channel)));
+    }
+    auto added = total;
+    added.Add(std::exchange(m_collected, total), -1);
+    m_new.Add(added, 1);
+}
+
+void
+GossipLoad::SendBytes(const GossipWork& work)
+{
+    const auto& places = m_islands->Of(m_place).places;
+    if (work.receptions <= 0 || places.size() < 2)
+    {
+        return;
+    }
+    const uint64_t others = places.size() - 1;
+    const uint64_t partners = std::min(FILLER_PARTNERS, others);
+    const uint64_t distance = 1 + (2 * (m_fillers++ % partners) + 1) * others / (2 * partners);
+    const auto position = std::lower_bound(places.begin(), places.end(), m_place) - places.begin();
+    const double rate = work.receptions / LOAD_TICK / static_cast<double>(others);
+    const double bytes =
+        work.receptions * m_comm.GetStreamBytes(work.bytes / work.receptions, rate);
+    m_comm.SendFiller(places[(position + distance) % places.size()], std::llround(bytes));
+    m_roster.NoteCharged(m_place, Time(), bytes);
+}
+
+void
+GossipLoad::PlanTasks()
+{
+    if (m_owed.receptions < 1)
+    {
+        return;
+    }
+    const auto& host = *m_runtime.environment.process->GetHost();
+    Time cost = DrawCost(m_owed);
+    const double capacity = LOAD_TICK * host.GetCores();
+    const double share = std::min(1.0, capacity / host.GetCoreTime(cost).GetSeconds());
+    GossipWork work;
+    work.Add(m_owed, share);
+    m_owed.Add(work, -1);
+    cost = ScaleTime(cost, share);
+    m_roster.NoteCharged(m_place, cost, 0);
+
+    const auto round = [this](double number) { // at random, so that the mean is kept
+        return std::max<uint32_t>(1, static_cast<uint32_t>(number + m_runtime.DrawShare()));
+    };
+    const double merged = std::max(1.0, work.receptions / (MOST_TASKS * LOAD_TICK));
+    const uint32_t tasks = round(work.receptions / merged);
+    std::vector<double> centers(std::min(round(work.messages / merged), tasks));
+    for (auto& center : centers)
+    {
+        center = m_runtime.DrawShare() * LOAD_TICK;
+    }
+    m_batch.each = ScaleTime(cost, 1 / (merged * tasks));
+    m_batch.merged = merged;
+    const double scale = merged * GetSpreadScale();
+    for (uint32_t task = 0; task < tasks; ++task)
+    {
+        const double center = centers[m_runtime.Draw(static_cast<uint32_t>(centers.size()))];
+        const double quantile = m_runtime.DrawShare();
+        const double time = center + scale * std::log(quantile / (1 - quantile));
+        const double inTick = time - LOAD_TICK * std::floor(time / LOAD_TICK);
+        m_batch.times.push_back(GetNow() + NanoSeconds(static_cast<int64_t>(inTick * 1e9)));
+    }
+    std::sort(m_batch.times.rbegin(), m_batch.times.rend());
+    m_submitted += tasks;
+    AwaitArrival();
+}
+
+void
+GossipLoad::AwaitArrival()
+{
+    const Time delay = std::max(m_batch.times.back() - GetNow(), Time()); // a freeze makes it late
+    ScheduleTask(delay, m_runtime.Guard([this] { HandleArrival(); }));
+}
+
+void
+GossipLoad::HandleArrival()
+{
+    const double merged = m_batch.merged;
+    const auto finish = m_runtime.Guard([this, merged, began = DirectSimulator::GetSteps()] {
+        ++m_finished;
+        m_stays += static_cast<double>(DirectSimulator::GetSteps() - began) / merged;
+    });
+    m_runtime.environment.process->SubmitMerged(m_batch.each, merged, finish);
+    m_batch.times.pop_back();
+    if (!m_batch.times.empty())
+    {
+        AwaitArrival();
+    }
+}
+
+Time
+GossipLoad::DrawCost(const GossipWork& work) const
+{
+    auto& crypto = *m_runtime.environment.crypto;
+    const auto size = static_cast<uint64_t>(work.bytes / work.receptions);
+    Time verification = crypto.DrawSignatureCost(CryptoOperation::ECDSA_P256_VERIFY, size);
+    const auto peers = static_cast<double>(m_islands->numbers.size());
+    if (const double uncached = 1 - MspManager::CACHE_SIZE / peers; uncached > 0)
+    {
+        verification += ScaleTime(MspManager::DrawCost({MspVerdict::VALID}, crypto), uncached);
+    }
+    return ScaleTime(m_runtime.costs.gossipMessage, work.receptions + work.sends) +
+           ScaleTime(verification, work.verifications) +
+           m_comm.DrawCostOfBytes(static_cast<uint64_t>(work.bytes));
+}
+
+double
+GossipLoad::GetSpreadScale() const
+{
+    constexpr double DEVIATION = 1.8138; // of the logistic distribution with scale 1: π / √3
+    const double stay = m_finished == 0 ? 0 : m_stays / static_cast<double>(m_finished);
+    const double hop = (m_comm.GetDelay() + TimeStep(std::llround(stay))).GetSeconds();
+    return hop * m_hopDeviation / DEVIATION;
+}
+
+} // namespace iotledger
+} // namespace ns3
