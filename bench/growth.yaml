@@ -133,7 +133,9 @@ multiplied:
   fabric.organizations:
     entry: "{ name: Org<n> }"
     size: 3
-    quadratic: each peer gossips with each other, and checks the signatures of a majority
+    quadratic: each peer checks the signatures of a majority of the organizations
+  peers:
+    { key: "fabric.organizations[].peers", value: <N>, size: 20, with: { fabric.organizations: "[{ name: Org1 }]", fabric.gossip.membership: load } }
   fabric.organizations[].roles: { bounded: an organization has a few roles }
   fabric.organizations[].channels:
     { entry: mychannel<n>, with: { fabric.channels: <N>, fabric.organizations: "[{ name: Org1 }]" }, size: 3 }

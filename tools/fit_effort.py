@@ -6,8 +6,9 @@
     PYTHONPATH=analysis /usr/bin/python3 tools/fit_effort.py results/*
 
 It prints the table SECONDS for _base/effort.py, and needs the package python3-scipy. With
-`--record test/effort/measured.csv` it also writes the measurements, to which the tests hold the
-estimate. Each result must then have the name of a file in scenarios/ or test/effort/.
+`--record test/effort/measured.csv` it adds the measurements to that file, to which the tests hold
+the estimate, and uses all that the file has. Each result must then have the name of a file in
+scenarios/ or test/effort/, and replaces the rows of that name.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ import csv
 import json
 import statistics
 from pathlib import Path
-from typing import Mapping, NamedTuple, Sequence
+from typing import Any, Mapping, NamedTuple, Sequence
 
 import numpy as np
 from numpy.typing import NDArray
@@ -42,6 +43,39 @@ class MeasuredPoint(NamedTuple):
     folder: Path
 
 
+def list_amounts(scenario: Any) -> list[float]:
+    """Return the amount of each constant of effort.SECONDS in a `_core.Scenario`, row by row."""
+    return [
+        amount if fidelity == scenario.get("network.fidelity") else 0.0
+        for amount in effort.amounts(scenario).values()
+        for fidelity in effort.FIDELITIES
+    ]
+
+
+def find_file(name: str) -> Path:
+    """Return the scenario file of a recorded result."""
+    [path] = [*ROOT.glob(f"scenarios/{name}.yaml"), *ROOT.glob(f"test/effort/{name}.yaml")]
+    return path
+
+
+def read_rows(path: Path) -> list[tuple[str, ...]]:
+    """Return the rows of a file of recorded measurements, if it exists."""
+    if not path.exists():
+        return []
+    with path.open(encoding="utf-8", newline="") as file:
+        return [tuple(row) for row in csv.reader(file)][1:]
+
+
+def read_recorded(path: Path) -> dict[str, list[MeasuredPoint]]:
+    """Return the points of each result in a file of recorded measurements."""
+    results: dict[str, list[MeasuredPoint]] = {}
+    for name, values, seconds in read_rows(path):
+        scenario = il.Scenario.load(find_file(name)).core.at_point(json.loads(values))
+        point = MeasuredPoint(list_amounts(scenario), float(seconds), path.parent)
+        results.setdefault(name, []).append(point)
+    return results
+
+
 def read(result: Path) -> list[MeasuredPoint]:
     """Return the points of a result, except those whose load is not known before the run."""
     points = []
@@ -49,13 +83,8 @@ def read(result: Path) -> list[MeasuredPoint]:
         scenario = il.Scenario.load(path).core
         runs = [json.loads(run.read_bytes()) for run in path.parent.glob("run*/manifest.json")]
         if runs and not scenario.work.open_ended:
-            amounts = [
-                amount if fidelity == scenario.get("network.fidelity") else 0.0
-                for amount in effort.amounts(scenario).values()
-                for fidelity in effort.FIDELITIES
-            ]
             seconds = statistics.mean(run["cpuSeconds"] for run in runs)
-            points.append(MeasuredPoint(amounts, seconds, path.parent))
+            points.append(MeasuredPoint(list_amounts(scenario), seconds, path.parent))
     return points
 
 
@@ -75,7 +104,7 @@ def fit(results: Sequence[Sequence[MeasuredPoint]], start: Vector) -> Vector:
 
 def find_values(name: str, folder: Path) -> dict[str, str]:
     """Return the values that turn the scenario file of this name into a point of its result."""
-    [path] = [*ROOT.glob(f"scenarios/{name}.yaml"), *ROOT.glob(f"test/effort/{name}.yaml")]
+    path = find_file(name)
     scenario = il.Scenario.load(path).core
     measured = il.Scenario.load(folder / "scenario.yaml").core
     points = json.loads((folder.parent / "manifest.json").read_bytes()).get("points", [])
@@ -97,11 +126,13 @@ def find_values(name: str, folder: Path) -> dict[str, str]:
 
 def record(results: Mapping[str, Sequence[MeasuredPoint]], path: Path) -> None:
     """Write a row for each point: its scenario, its values as JSON, and its mean CPU time."""
-    rows = [
+    rows = [row for row in read_rows(path) if row[0] not in results]
+    rows += [
         (name, json.dumps(find_values(name, point.folder)), f"{point.seconds:.3f}")
         for name, points in results.items()
         for point in points
     ]
+    rows.sort(key=lambda row: row[0])
     with path.open("w", encoding="utf-8", newline="") as file:
         csv.writer(file, lineterminator="\n").writerows([("scenario", "values", "cpu_s"), *rows])
 
@@ -109,12 +140,13 @@ def record(results: Mapping[str, Sequence[MeasuredPoint]], path: Path) -> None:
 def main() -> None:
     """Print the ratio of each result with today's constants, and then the fitted constants."""
     parser = argparse.ArgumentParser()
-    parser.add_argument("results", nargs="+", type=Path)
+    parser.add_argument("results", nargs="*", type=Path)
     parser.add_argument("--record", type=Path, metavar="FILE")
     arguments = parser.parse_args()
     results = {path.name: points for path in arguments.results if (points := read(path))}
     if arguments.record:
         record(results, arguments.record)
+        results = read_recorded(arguments.record)
     constants = np.array(list(effort.SECONDS.values())).flatten()
     print(f"{'result':30} measured [s]  estimated [s]  ratio")
     for name, points in results.items():

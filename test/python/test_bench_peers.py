@@ -137,7 +137,7 @@ def test_whole_commands_are_compared_with_a_baseline(bench, tmp_path):
     "what, folder, said",
     [
         ("commands", "nowhere", "expected a folder with the script"),
-        ("scale", "older", "expected with the benchmark commands"),
+        ("scale", "older", "expected with the benchmark ledger"),
     ],
 )
 def test_a_baseline_that_cannot_be_used_is_refused(bench, tmp_path, capfd, what, folder, said):

@@ -22,7 +22,7 @@ from fake_sweep import ANALYSIS, HERE, RUN_POINT, TWO_AXES, digests, fake  # noq
 from fake_sweep import make_older, stamps
 from iotledger import cli
 from iotledger._base.points import Point
-from iotledger._bench import bench, bench_answer, bench_ledger, bench_scale
+from iotledger._bench import bench, bench_answer, bench_ledger, bench_many_peers, bench_scale
 from iotledger._results.result import Result
 from iotledger._runs.fork_server import SERVERS
 from iotledger._subjects.tables import Tables
@@ -539,6 +539,7 @@ def ledger_program(folder, cost, wall, memory):
 
 
 def test_bench_of_a_ledger_takes_the_set_up_off(tmp_path, monkeypatch, capfd):
+    monkeypatch.setattr(bench_many_peers, "run", lambda *arguments: None)
     monkeypatch.setattr(bench_ledger, "PROGRAMS", ledger_program(tmp_path, "0.001", 4, 0.9))
     assert call("bench", "ledger", "--out", tmp_path / "out", "--repetitions", 2) == 0
     said = capfd.readouterr()
@@ -554,6 +555,7 @@ def test_bench_of_a_ledger_takes_the_set_up_off(tmp_path, monkeypatch, capfd):
 
 
 def test_bench_of_a_ledger_says_which_goals_are_missed(tmp_path, monkeypatch, capfd):
+    monkeypatch.setattr(bench_many_peers, "run", lambda *arguments: None)
     monkeypatch.setattr(bench_ledger, "PROGRAMS",
                         ledger_program(tmp_path, "0.005 + n * 1e-7", 8.1, 1.1))
     assert call("bench", "ledger", "--out", tmp_path / "out", "--repetitions", 1) == 0

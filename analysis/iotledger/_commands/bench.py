@@ -42,7 +42,8 @@ def add_parser(commands: Commands) -> None:
         ),
         help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a "
         "simulation; verification: a key verification round, compared with plain ns-3; ledger: the "
-        "simulator's cost per Fabric transaction; scale: large simulations; python: device "
+        "simulator's cost per Fabric transaction, and with 20 to 2,000 peers; scale: large "
+        "simulations; python: device "
         "programs in Python, compared with C++; chaincode: a call of a real chaincode; bft: BFT "
         "ordering, compared with Raft; explore: a fault schedule, compared with a whole run; "
         "commands: whole commands, compared with a model in SimPy, "
@@ -71,8 +72,8 @@ def add_parser(commands: Commands) -> None:
         "--baseline",
         metavar="DIR",
         type=to_path,
-        help="Git clone of another iot-ledger release, for the benchmarks 'commands', 'build' and "
-        "'peers' to measure too",
+        help="Git clone of another iot-ledger release, for the benchmarks 'ledger', 'commands', "
+        "'build' and 'peers' to measure too",
     )
     bench.add_argument(
         "--only",
@@ -97,6 +98,7 @@ def execute(options: argparse.Namespace) -> int:
         bench_explore,
         bench_growth,
         bench_ledger,
+        bench_many_peers,
         bench_peers,
         bench_python,
         bench_scale,
@@ -107,9 +109,10 @@ def execute(options: argparse.Namespace) -> int:
     if not places.DRIVER.is_file():
         raise BadInput(f"bench: {NOT_INSTALLED}")
     baseline = options.baseline.absolute() if options.baseline else None
-    if baseline and options.what not in ("commands", "build", "peers"):
+    if baseline and options.what not in ("ledger", "commands", "build", "peers"):
         raise BadInput(
-            f"--baseline: expected with the benchmark commands, build or peers, got {options.what}"
+            "--baseline: expected with the benchmark ledger, commands, build or peers, got "
+            f"{options.what}"
         )
     if baseline and not (baseline / places.DRIVER.name).is_file():
         raise BadInput(
@@ -131,7 +134,9 @@ def execute(options: argparse.Namespace) -> int:
         ):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)
-        if options.what == "commands":
+        if options.what in ("ledger", "all"):
+            bench_many_peers.run(options.out, options.repetitions, baseline)
+        elif options.what == "commands":
             bench_commands.run(options.out, options.repetitions, baseline)
         elif options.what == "build":
             bench_build.run(options.out, baseline)

@@ -1,0 +1,33 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+
+# Experiment 4 of Androulaki et al., "Hyperledger Fabric", EuroSys 2018 (arXiv:1801.10228v2, section 5.2). Each
+# organization has one peer, which gets its blocks from an orderer. The links were sold as 1 Gbps, and measured at 5 to
+# 6.5 Gbps. Their Fabric 1.1, Kafka and chaincode are not simulated: costs, Raft and CreateAsset are the defaults.
+name: androulaki
+question: Does the peak throughput fall from 20 to 100 peers?
+answer: [throughput]
+
+network: { fidelity: message, transport: tls, link: { delay: 100us } }   # the delay is our choice
+hosts: { servers: { nodes: "*", cores: 16 } }
+
+fabric:
+  organizations: 20
+  orderers: 3
+  policy: >-
+    OR('Org1MSP.peer', 'Org2MSP.peer', 'Org3MSP.peer', 'Org4MSP.peer', 'Org5MSP.peer',
+    'Org6MSP.peer', 'Org7MSP.peer', 'Org8MSP.peer', 'Org9MSP.peer', 'Org10MSP.peer')
+  BatchSize: { MaxMessageCount: 100000, PreferredMaxBytes: 2MB }
+  BatchTimeout: 500ms                  # so that the last block does not lengthen this short run
+  limits: { gatewayService: 0 }        # Fabric 1.1 has no gateway
+  gossip: { membership: load }
+
+workload:
+  clients: 10                          # one at each of ten endorsers
+  rounds:
+    - { label: write, operation: CreateAsset, txNumber: 12000, rateControl: { type: closed-loop, opts: { slots: 3000 } } }
+
+sweep:
+  fabric.organizations: [20, 60, 100]
+  network.link.rate: [5Gbps, 1Gbps]
