@@ -21,7 +21,9 @@ def ledger(peers, membership=None, transactions=20, tps=10, gossip=(), **section
     return {
         "network": {"fidelity": "message"},
         "fabric": {
-            "organizations": [{"name": f"Org{n + 1}", "peers": own} for n, own in enumerate(peers)],
+            "organizations": [
+                {"name": f"Org{n + 1}", "peers": count} for n, count in enumerate(peers)
+            ],
             "gossip": {**chosen, **dict(gossip)},
         },
         "workload": {

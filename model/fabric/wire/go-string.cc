@@ -64,15 +64,11 @@ QuoteGoString(std::string_view text)
             std::find_if_not(text.begin(), text.end(), IsPlainInGo) - text.begin();
         const std::size_t size = plain > 0 ? plain : GetUtf8CharacterSize(text);
         const auto character = text.substr(0, size == 0 ? 1 : size);
-        if (plain > 0)
-        {
-            json += character;
-        }
-        else if (size == 0)
+        if (size == 0)
         {
             json += "\\ufffd";
         }
-        else if (size == 1)
+        else if (plain == 0 && size == 1)
         {
             json += EscapeGoByte(static_cast<uint8_t>(text.front()));
         }
