@@ -764,7 +764,7 @@ BlockRow::Describe()
         Column("confirmed_s", &Row::confirmed, "s",
             "When the share results.networkThreshold of the channel's peers, rounded up, had "
             "committed the block. Peers that are down count among the channel's peers. A commit "
-            "that has stored the block, but is under way when the run ends, counts as ending then."),
+            "that has stored the block, but is in flight when the run ends, counts as ending then."),
     });
     // clang-format on
     return table;

@@ -913,7 +913,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "When the share results.networkThreshold of the channel's peers, rounded up, had committed the "
                 "block. Peers that are down count among the channel's peers. A commit that has stored the block, "
-                "but is under way when the run ends, counts as ending then."),
+                "but is in flight when the run ends, counts as ending then."),
         },
     },
     "caliper": {
