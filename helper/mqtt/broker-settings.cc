@@ -71,7 +71,7 @@ BrokerSettings::RefusesKeepAlive() const
 }
 
 void
-BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
+BrokerSettings::Configure(MqttBroker& broker, const std::string& name, bool takesFaults) const
 {
     if (const auto limits = GetRateLimits(name))
     {
@@ -107,9 +107,9 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
     const auto restartsIt = [&name](const NodeFault& fault) {
         return fault.EndsPrograms() && NodeSelection({fault.node}).Matches(name);
     };
-    if (std::none_of(faults.begin(), faults.end(), restartsIt)) // no snapshot is ever loaded
+    if (!takesFaults && std::none_of(faults.begin(), faults.end(), restartsIt))
     {
-        options->autosaveChanges = 0;
+        options->autosaveChanges = 0; // no snapshot is ever loaded
     }
     broker.SetAttribute("Options", PointerValue(options));
     broker.SetAttribute("ReceiveMaximum", UintegerValue(GetReceiveMaximum(m_point)));

@@ -42,7 +42,8 @@ class BrokerSettings
     bool RefusesKeepAlive() const;
 
     /// @param broker has all attributes that keys of `mqtt` stand for @param name of its node
-    void Configure(MqttBroker& broker, const std::string& name) const;
+    /// @param takesFaults whether a script or a plug-in may add faults to those of the scenario
+    void Configure(MqttBroker& broker, const std::string& name, bool takesFaults) const;
 
     static uint16_t GetReceiveMaximum(const ScenarioPoint& point); //!< of a configured broker
 

@@ -174,8 +174,11 @@ MqttPart::Install(int64_t stream)
     m_mqtt->FixClientFactory();
     m_mqtt->SetJitterStreams(stream + BROKER_STREAMS);
     m_settings = std::make_shared<const BrokerSettings>(m_network.scenario);
-    m_mqtt->SetBrokerWatcher(
-        [this](MqttBroker& broker, const auto& name) { m_settings->Configure(broker, name); });
+    const bool takesFaults =
+        m_network.faults.IsOpen() || m_network.scenario.GetParts().Has("faultSchedule");
+    m_mqtt->SetBrokerWatcher([this, takesFaults](MqttBroker& broker, const auto& name) {
+        m_settings->Configure(broker, name, takesFaults);
+    });
     m_mqtt->InstallBroker(m_network.topology);
     m_outages->Watch(m_network.faults);
     if (NeedsTracker())

@@ -68,6 +68,27 @@ def test_a_crash_between_steps_is_that_of_a_fault():
     assert tables(stepped) | ignored == planned | ignored
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("source", ["script", "plug-in"])
+def test_a_broker_saves_its_changes_for_a_crash_that_the_scenario_does_not_list(source):
+    async def crash(world):
+        await world.sleep(20.5)
+        world.crash("broker", "5s")
+
+    away = {"type": "link-down", "node": "subscriber1", "at": "5s", "until": "40s"}
+    mqtt = {"qos": 1, "persistence": True, "autosaveChanges": 1}
+    scenario = {**PLANT, "network": {"fidelity": "message"}, "mqtt": mqtt, "faults": [away]}
+    if source == "script":
+        with il.Simulation(scenario) as simulation:
+            simulation.run_until(20.5)
+            simulation.crash("broker", "5s")
+            result = simulation.finish()
+    else:
+        result = il.run({**scenario, "faultSchedule": {"program": crash}})
+
+    assert set(result.telemetry.query("sent_s < 20")["outcome"]) == {"ok"}
+
+
 def test_a_script_looks_at_a_device_and_changes_what_it_does():
     async def meter(node):
         while True:
