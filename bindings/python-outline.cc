@@ -14,6 +14,7 @@
 #include "ns3/exploration.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario.h"
+#include "ns3/timer-list.h"
 #include "ns3/work-size.h"
 
 #include <pybind11/stl.h>
@@ -122,6 +123,11 @@ BindOutline(py::module_& module)
         .def_readonly("shortest_s", &ExplorationLimits::shortest)
         .def_readonly("longest_s", &ExplorationLimits::longest)
         .def_readonly("settle_s", &ExplorationLimits::settle);
+    py::class_<ScenarioTimer>(module, "Timer", "A time after which a node reacts to an outage.")
+        .def_readonly("section", &ScenarioTimer::section)
+        .def_readonly("name", &ScenarioTimer::name)
+        .def_readonly("duration_s", &ScenarioTimer::seconds);
+    const auto timers = [](const Scenario& scenario) { return TimerList::Of(scenario.GetPoint()); };
     const auto limits = [](const Scenario& scenario) {
         return ReadExplorationLimits(scenario.GetPoint());
     };
@@ -131,6 +137,7 @@ BindOutline(py::module_& module)
     const auto work = [](const Scenario& scenario) { return MeasureWork(scenario.GetPoint()); };
     py::reinterpret_borrow<py::class_<Scenario>>(py::type::of<Scenario>())
         .def_property_readonly("exploration_limits", py::cpp_function(limits, Locked()))
+        .def_property_readonly("timers", py::cpp_function(timers, Locked()))
         .def_property_readonly("work", py::cpp_function(work, Locked()))
         .def_property_readonly("outline", py::cpp_function(outline, Locked()));
 }

@@ -15,6 +15,7 @@
 #include "ns3/verification-strategy.h"
 
 #include <algorithm>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -112,13 +113,30 @@ Flatten(py::list& values, const T& value)
     Put(values, value);
 }
 
+/// Limits how often a listener is called, so that the further events of a source cost almost
+/// nothing.
+struct CallQuota
+{
+    uint64_t calls{0}; //!< that are left
+};
+
+using Quota = std::shared_ptr<CallQuota>; //!< null: no limit
+
 /// @return a sink that calls @p listener with the name of @p node and a list of the source's
 /// arguments.
 template <typename... Ts>
 CallbackBase
-MakePythonSink(const py::object& listener, const std::string& node)
+MakePythonSink(const py::object& listener, const std::string& node, const Quota& quota)
 {
-    return MakeSink<Ts...>([listener, node](Ts... arguments) {
+    return MakeSink<Ts...>([listener, node, quota](Ts... arguments) {
+        if (quota)
+        {
+            if (quota->calls == 0)
+            {
+                return;
+            }
+            --quota->calls;
+        }
         py::list values;
         (Flatten(values, arguments), ...);
         PythonRun::GetCurrent().Call(listener, node, values);
@@ -129,7 +147,9 @@ struct PythonSource
 {
     const char* name;   //!< CLASS.SOURCE
     const char* fields; //!< names of the values, with spaces between them
-    CallbackBase (*makeSink)(const py::object& listener, const std::string& node);
+    CallbackBase (*makeSink)(const py::object& listener,
+                             const std::string& node,
+                             const Quota& quota);
 };
 
 using Text = const std::string&;
@@ -175,11 +195,13 @@ constexpr PythonSource PYTHON_SOURCES[]{
 // clang-format on
 
 /// Connects @p listener to a source on the nodes that match. @return to how many programs
+/// @param quota does not apply to the rows of events.csv
 std::size_t
 Listen(PythonRun& run,
        const std::string& name,
        const std::vector<std::string>& globs,
-       const py::object& listener)
+       const py::object& listener,
+       const Quota& quota)
 {
     auto* simulation = run.Use();
     const NodeSelection nodes(globs);
@@ -214,7 +236,7 @@ Listen(PythonRun& run,
             if ((own == type || own.IsChildOf(type)) && nodes.Matches(node))
             {
                 count += program.TraceConnectWithoutContext(name.substr(dot + 1),
-                                                            source->makeSink(listener, node))
+                                                            source->makeSink(listener, node, quota))
                              ? 1
                              : 0;
             }
@@ -239,7 +261,16 @@ BindTraces(py::module_& module, py::class_<PythonRun>& run)
             return sources;
         },
         "The names of the trace sources, each with the names of its values.");
-    run.def("listen", &Listen, py::arg("source"), py::arg("nodes"), py::arg("listener"), Locked());
+    py::class_<CallQuota, Quota>(module, "CallQuota", "How often a listener may still be called.")
+        .def(py::init<>())
+        .def_readwrite("calls", &CallQuota::calls);
+    run.def("listen",
+            &Listen,
+            py::arg("source"),
+            py::arg("nodes"),
+            py::arg("listener"),
+            py::arg("quota") = Quota(),
+            Locked());
 }
 
 } // namespace iotledger

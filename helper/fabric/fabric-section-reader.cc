@@ -33,6 +33,7 @@
 #include "ns3/scenario-yaml.h"
 #include "ns3/section.h"
 #include "ns3/start-date.h"
+#include "ns3/timer-list.h"
 #include "ns3/workload-clients.h"
 
 #include <algorithm>
@@ -450,6 +451,27 @@ class FabricSection : public Section
         PrintWorkload(point.Get<LedgerSettings>(), printed);
         PrintFaultsByNode(point, printed);
         PrintOrdering(point, printed);
+    }
+
+    void ListTimers(const ScenarioPoint& point, TimerList& timers) const override
+    {
+        timers.AddKeys({"fabric.gateway.endorsementTimeout",
+                        "fabric.gateway.broadcastTimeout",
+                        "fabric.gossip.aliveExpirationTimeout",
+                        "fabric.deliveryclient.blockCensorshipTimeoutKey",
+                        "fabric.SmartBFT.RequestComplainTimeout",
+                        "fabric.SmartBFT.LeaderHeartbeatTimeout",
+                        "fabric.SmartBFT.ViewChangeTimeout",
+                        "workload.timeouts.evaluate",
+                        "workload.timeouts.endorse",
+                        "workload.timeouts.submit",
+                        "workload.timeouts.commitStatus"});
+        if (point.GetText("fabric.OrdererType") == "etcdraft")
+        {
+            timers.Add("Raft's election timeout",
+                       point.GetTime("fabric.EtcdRaft.TickInterval") *
+                           static_cast<int64_t>(point.GetCount("fabric.EtcdRaft.ElectionTick")));
+        }
     }
 };
 

@@ -18,6 +18,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
 #include "ns3/sscp-message.h"
+#include "ns3/timer-list.h"
 
 #include <algorithm>
 #include <functional>
@@ -367,6 +368,11 @@ class KeyVerificationSection : public Section
         {
             plan.AssignLedgerClients("device");
         }
+    }
+
+    void ListTimers(const ScenarioPoint& /* point */, TimerList& timers) const override
+    {
+        timers.AddKeys({KEYS + "verificationTimeout", KEYS + "operationTimeout"});
     }
 };
 

@@ -15,6 +15,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/string.h"
+#include "ns3/timer-list.h"
 #include "ns3/uinteger.h"
 
 #include <set>
@@ -282,6 +283,21 @@ BridgeSettings::CheckValues() const
             "mqtt.maxInflightMessages",
             "an MQTT 5 bridge of mosquitto 2.0 sends this 0 as its Receive Maximum, and is refused",
             "set a limit such as 1000");
+    }
+}
+
+void
+BridgeSettings::ListTimers(TimerList& timers) const
+{
+    const auto bridge = CreateObject<MqttBridge>();
+    Configure(*bridge);
+    TimeValue keepAlive;
+    bridge->GetClient()->GetAttribute("KeepAlive", keepAlive);
+    bridge->Dispose();
+    timers.Add("1.5 times a bridge's keepAlive", keepAlive.Get() * 3 / 2); // MQTT 5.0, 3.1.2.10
+    if (const auto [fields, name] = Locate("sessionExpiry"); fields.Find(name) && IsV5())
+    {
+        timers.Add("a bridge's sessionExpiry", fields.GetTime(name));
     }
 }
 

@@ -21,6 +21,7 @@ namespace iotledger
 
 class MqttBridge;
 class ScenarioPoint;
+class TimerList;
 
 /**
  * @ingroup iot-ledger
@@ -43,6 +44,7 @@ class BridgeSettings
     std::string FindText(const std::string& field) const; //!< @return empty if it has no value
     bool IsV5() const;
     void Configure(MqttBridge& bridge) const; //!< with all but its connection and user
+    void ListTimers(TimerList& timers) const; //!< its keep-alive and its session's expiry
 
   private:
     BridgeSettings(const ScenarioFields& scenario, std::optional<ScenarioFields> entry);

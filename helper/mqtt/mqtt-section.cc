@@ -23,6 +23,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/timer-list.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -296,6 +297,24 @@ class MqttSection : public Section
     void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
     {
         ReviewMqtt(point, warnings);
+    }
+
+    void ListTimers(const ScenarioPoint& point, TimerList& timers) const override
+    {
+        // MQTT 5.0, 3.1.2.10: a server closes a connection after 1.5 keep-alive intervals.
+        timers.Add("1.5 times mqtt.keepAlive", point.GetTime("mqtt.keepAlive") * 3 / 2);
+        timers.AddKeys({"mqtt.connectTimeout", "mqtt.sessionExpiry"});
+        if (const auto limits = RateLimitSettings::Read(point).limits)
+        {
+            timers.Add("mqtt.rateLimit.sessionExpiry", limits->sessionExpiry);
+        }
+        if (point.GetCount("mqtt.bridgedBrokers") > 0)
+        {
+            for (const auto& bridge : BridgeSettings::List(point))
+            {
+                bridge.ListTimers(timers);
+            }
+        }
     }
 };
 

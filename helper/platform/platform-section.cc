@@ -20,6 +20,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
 #include "ns3/sscp-message.h"
+#include "ns3/timer-list.h"
 
 #include <algorithm>
 #include <functional>
@@ -328,6 +329,14 @@ class PlatformSection : public Section
             platform.Erase("duration");
         }
         printed.Put("platform", std::move(platform));
+    }
+
+    void ListTimers(const ScenarioPoint& point, TimerList& timers) const override
+    {
+        for (const auto& group : point.GetEntries("platform.applications"))
+        {
+            timers.Add(group.GetName("responseTimeout"), group.GetTime("responseTimeout"));
+        }
     }
 };
 

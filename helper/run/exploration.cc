@@ -175,16 +175,16 @@ DescribeExplore()
     section.keys = {
         Own("explore.nodes", Form::TEXT, "",
             "Nodes that iot-ledger explore may hit with faults: names, wildcard patterns, roles, "
-            "sites or leader. Default: all nodes, except a ledger's clients if they send "
-            "nothing. The section explore does not affect other commands.")
+            "sites or leader. Default: all nodes that carry traffic or run a program. "
+            "The section explore does not affect other commands.")
             .As(Shape::NAMES).Optional().NotSwept(),
         Own("explore.types", Form::TEXT, "",
             "Fault types to try: crash, link-down, freeze, stop, partition or degrade. Default: "
             "all six.").As(Shape::NAMES).Optional().NotSwept(),
         Structure("explore.between", Shape::TEXTS, "a first and a last time such as [3s, 60s]",
             "Period in which faults start, measured as faults[].at is. Default: from the moment "
-            "when all clients have connected and subscribed, to the last activity of the run "
-            "without faults.").Optional().NotSwept(),
+            "when all clients have connected and subscribed, for as long as a fault still "
+            "fits before explore.settle.").Optional().NotSwept(),
         Own("explore.faults", Form::COUNT, "3",
             "Maximum number of faults that a schedule adds to the scenario's own.")
             .UpTo(20).NotSwept(),
@@ -192,11 +192,11 @@ DescribeExplore()
             .AtLeast(MilliSeconds(1)).NotSwept(),
         Own("explore.longest", Form::TIME, "",
             "Maximum duration of a fault. Default: a third of the load's duration, and at most "
-            "5min.").AtLeast(MilliSeconds(1)).Optional().NotSwept(),
+            "5min; but a fault that is to outlast a timer may be longer.")
+            .AtLeast(MilliSeconds(1)).Optional().NotSwept(),
         Own("explore.settle", Form::TIME, "",
             "Time for recovery: all faults end at least this long before the shortest load does. "
-            "Default: a "
-            "third of the load's duration, and at most 5min.").Optional().NotSwept(),
+            "Default: a third of the load's duration, and at most 5min.").Optional().NotSwept(),
     };
     // clang-format on
     return section;

@@ -22,6 +22,7 @@ class NetworkDescription;
 class NodePlan;
 class ScenarioParts;
 class ScenarioPoint;
+class TimerList;
 struct CostDescription;
 struct ScenarioValue;
 
@@ -107,6 +108,11 @@ class Section
     /// call for one. It is called for each point of a scenario without errors.
     virtual void Review(const ScenarioPoint& /* point */,
                         std::vector<Diagnostic>& /* warnings */) const
+    {
+    }
+
+    /// Adds the timers that an outage can outlast, for the search of `explore`.
+    virtual void ListTimers(const ScenarioPoint& /* point */, TimerList& /* timers */) const
     {
     }
 };

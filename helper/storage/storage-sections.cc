@@ -12,6 +12,7 @@
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
+#include "ns3/timer-list.h"
 
 #include <algorithm>
 
@@ -85,6 +86,11 @@ class ObjectStoreSection : public Section
     {
         costs.models.AddBuiltIn(CostModelList::SERVICE, "objects");
     }
+
+    void ListTimers(const ScenarioPoint& /* point */, TimerList& timers) const override
+    {
+        timers.AddKeys({"storage.objects.retrievalTimeout"});
+    }
 };
 
 class QueueSection : public Section
@@ -143,6 +149,11 @@ class QueueSection : public Section
     {
         costs.models.AddBuiltIn(CostModelList::SERVICE, "queue");
     }
+
+    void ListTimers(const ScenarioPoint& /* point */, TimerList& timers) const override
+    {
+        timers.AddKeys({"storage.queue.sessionTimeout"});
+    }
 };
 
 class StreamingSection : public Section
@@ -190,6 +201,11 @@ class StreamingSection : public Section
                        CostDescription& costs) const override
     {
         costs.models.AddBuiltIn(CostModelList::SERVICE, "streaming");
+    }
+
+    void ListTimers(const ScenarioPoint& /* point */, TimerList& timers) const override
+    {
+        timers.AddKeys({"storage.streaming.tokenLifetime"});
     }
 };
 

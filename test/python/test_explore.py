@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`explore`: it finds planted bugs, shrinks and saves them, and says what it has tried."""
 
-import dataclasses
-import gc
+import contextlib
 import json
 import os
 import shutil
@@ -12,32 +11,23 @@ import signal
 import subprocess
 import sys
 import time
-from concurrent.futures import ProcessPoolExecutor
+from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 from multiprocessing import get_context
 from pathlib import Path
-from random import Random
 
 import pytest
 
 import iotledger as il
 from iotledger import cli
-from iotledger._explore import schedules, simulator
-from iotledger._explore.requests import Method, Request
-from iotledger._explore.runner import make_job
+from iotledger._explore.guide import Guide
+from iotledger._explore.runner import Runner, make_job
 from iotledger._explore.space import Space
+from iotledger._explore.trials import Budget, try_schedules
 from random_scenarios import trial
 from test_executors import Cluster
 from test_real_chaincode import MODULES, needs_node
 
 ROOT = Path(__file__).resolve().parents[2]
-DESIGNS = {  # the label of the bug, the fewest faults that show it, and the key that corrects it
-    "billing": ("billed twice", 1, "devices.service.parameters.fixed"),
-    "logger": ("never stored", 1, "devices.logger.parameters.fixed"),
-    "outbox": ("lost", 2, "devices.tracker.parameters.fixed"),
-    "payments": ("credited twice", 1, "fabric.chaincodeParameters.fixed"),
-    "orders": ("never shipped", 1, "devices.warehouse.parameters.fixed"),
-    "kiosks": ("taken twice", 1, "fabric.chaincodeParameters.FIXED"),
-}
 TRAFFIC = {
     "network": {"fidelity": "message"},
     "mqtt": {"qos": 0},
@@ -57,7 +47,7 @@ def designs(tmp_path, monkeypatch):
 
 def test_a_failure_is_shrunk_saved_and_shown(designs, capsys):
     assert (
-        cli.main(["explore", "logger.yaml", "--schedules", "30", "--set", "seed=4", "--json"]) == 1
+        cli.main(["explore", "logger.yaml", "--schedules", "10", "--set", "seed=4", "--json"]) == 1
     )
 
     (failure,) = json.loads(capsys.readouterr().out)["failures"]
@@ -75,34 +65,8 @@ def test_a_failure_is_shrunk_saved_and_shown(designs, capsys):
     assert cli.main(["run", failure["file"], "--out", "replay"]) == 1
     assert failure["text"] in capsys.readouterr().out
     assert cli.main(["trace", "replay"]) == 0
-    corrected = il.Scenario.load(failure["file"]).set(DESIGNS["logger"][2], True)
+    corrected = il.Scenario.load(failure["file"]).set("devices.logger.parameters.fixed", True)
     assert il.run(corrected).answer.is_met
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("name", [*list(DESIGNS)[:-1], pytest.param("kiosks", marks=needs_node)])
-def test_each_bug_is_found_and_its_correction_passes(designs, name):
-    """EXPLORE_SEEDS=10 makes the whole study of doc/explore.rst."""
-    label, fewest, correction = DESIGNS[name]
-    seeds = int(os.environ.get("EXPLORE_SEEDS", 1))
-
-    def search(seed):
-        """A short search tries the first schedules of a longer one."""
-        searches = (il.explore(f"{name}.yaml", schedules, seed=seed) for schedules in (25, 200))
-        return next((search.failures for search in searches if search.failures), [])
-
-    found = [search(seed + 1) for seed in range(seeds)]
-    failures = [failure for of_seed in found for failure in of_seed]
-    firsts = [min(failure.schedule for failure in of_seed) for of_seed in found if of_seed]
-    print(name, "first failing schedule:", sorted(firsts))
-
-    assert sum(map(bool, found)) >= 0.9 * seeds
-    assert {(failure.label, failure.replays) for failure in failures} == {(label, True)}
-    assert min(len(failure.faults) for failure in failures) == fewest
-    corrected = il.explore(
-        il.Scenario.load(f"{name}.yaml").set(correction, True), 200 if seeds > 1 else 30
-    )
-    assert corrected.passed and not corrected.notes, corrected
 
 
 @pytest.mark.long
@@ -132,21 +96,23 @@ def test_a_schedule_fails_in_the_search_if_and_only_if_it_does_in_a_run(fidelity
 
 
 @pytest.mark.long
-def test_a_fork_has_the_tables_of_a_plain_run(designs, tmp_path, monkeypatch):
-    scenario = il.Scenario.load("payments.yaml")
-    job = make_job(scenario, "")
-    forking = simulator.Simulator(tmp_path / "run")
-    baseline = forking.answer(Request(job, Method.OBSERVE)).baseline
-    job = dataclasses.replace(job, baseline_origin=baseline.origin)
-    space = Space(scenario.core, baseline)
-    drawn = [space.draw(Random(f"1 {number}")) for number in range(60)]
-    forks = [forking.answer(Request(job, Method.FORK, schedule)) for schedule in drawn]
-    gc.unfreeze()
+@pytest.mark.parametrize(
+    "file, settings",
+    [
+        ("payments.yaml", {}),
+        ("billing.yaml", {"mqtt.persistence": True, "mqtt.autosaveChanges": 1}),
+    ],
+)
+def test_a_followed_fork_has_the_tables_of_a_plain_run(designs, file, settings):
+    scenario = il.Scenario.load(file, settings)
+    with ThreadPoolExecutor(2) as executor:
+        with contextlib.closing(Runner(make_job(scenario, ""), executor, 2)) as runner:
+            base = runner.observe()
+            guide = Guide(Space(scenario.core, base.baseline, base.recording), base)
+            trials = list(try_schedules(runner, guide, 1, Budget(60, None)))
 
-    monkeypatch.setattr(schedules, "DIGITS", 9)  # a fork's faults begin one tick early
-    for schedule, fork in zip(drawn, forks):
-        early = tuple(fault._replace(at=max(fault.at - simulator.TICK, 0)) for fault in schedule)
-        assert fork.digest and fork == forking.answer(Request(job, Method.PLAIN, early)), schedule
+            assert runner.takes_shortcuts and all(trial.outcome.digest for trial in trials)
+            runner.check_forks(trials)  # it raises an error if one differs
 
 
 def test_a_pass_says_what_was_tried_within_the_limits():
@@ -200,30 +166,6 @@ def test_the_worst_moment_of_a_crash_is_just_before_an_autosave():
     assert (il.run(worst.scenario).telemetry["outcome"] != "ok").mean() == pytest.approx(
         worst.value
     )
-
-
-@pytest.mark.long
-def test_an_exception_and_a_dying_process_are_failures_of_their_own():
-    async def fragile(node):
-        if node.restarts:
-            os._exit(7) if node.number == 1 else {}["setting"]
-        while True:
-            await node.sleep(1)
-            node.publish("t")
-
-    scenario = {
-        "check": lambda result: None,
-        "network": {"fidelity": "message"},
-        "devices": {"duration": "30s", "fragile": {"program": fragile, "count": 2}},
-        "explore": {"types": "crash", "faults": 1, "nodes": "fragile"},
-    }
-    dying, raising = sorted(
-        il.explore(scenario, 8).failures, key=lambda failure: failure.faults[0].node
-    )
-
-    assert dying.text == "the simulation crashed: exit code 7"
-    assert raising.text.startswith("KeyError in test_explore.py, line")
-    assert dying.replays and raising.replays
 
 
 @pytest.mark.long

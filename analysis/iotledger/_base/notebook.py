@@ -75,7 +75,10 @@ def of_limit(limit: Any) -> str:
 
 def of_exploration(exploration: Any) -> str:
     """Return an `Exploration` with a row for each finding."""
-    rows = [[*exploration.tell(finding), finding.file or ""] for finding in exploration.findings]
+    rows = []
+    for finding in (*exploration.findings, *exploration.errors):
+        opening, *faults = exploration.tell(finding)
+        rows.append([opening, " ".join(faults), finding.file or ""])
     return output(
         *map(paragraph, exploration.tell_verdict()),
         table(["finding", "faults", "scenario"], rows, text_columns=3),

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench explore`: the CPU time of a fault schedule, as a share of that of `il.run`.
+"""The first part of `bench explore`: the CPU time of a fault schedule, and that of `il.run`.
 
 Both include the scenario's check, and simulate the same schedules. A schedule's time is the
 difference between a long and a short search of a corrected design, so it leaves out what a search
@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import resource
 import statistics
+import tempfile
 from functools import partial
 from pathlib import Path
 from typing import Any, Callable
@@ -21,6 +22,7 @@ from .._explore.search import EXAMINED_SCHEDULES, explore
 from .._runs import single
 from .._runs.scenario import Scenario
 from .bench_goals import BenchError, Goal, in_turn, publish
+from .stopwatch import time_command
 
 FOLDER = DRIVER.parent / "examples" / "explore"
 DESIGNS = {  # each with the key that corrects it
@@ -29,11 +31,15 @@ DESIGNS = {  # each with the key that corrects it
 }
 SCHEDULES = 150
 LIMIT = 0.4
+MOST_GROWTH = 1.15  # of the time of a schedule, over that of commit d1a68f24
 HEAD = ("design", "il.run [ms]", "schedule [ms]", "ratio")
 
 
-def run(out: Path, repetitions: int) -> None:
-    """Measures, prints the table and writes explore.json and explore.md."""
+def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
+    """Measures, prints the table and writes explore.json and explore.md.
+
+    @param baseline another release's folder
+    """
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn([*DESIGNS] * repetitions, measure)
     rows: list[dict[str, Any]] = []
@@ -54,6 +60,13 @@ def run(out: Path, repetitions: int) -> None:
         )
         for row in rows
     ]
+    if baseline:
+        for design in DESIGNS:
+            growths = in_turn([design] * repetitions, partial(compare, baseline))
+            raw += growths
+            growth = statistics.median(sample["growth"] for sample in growths)
+            text = f"a schedule's CPU time over that of the baseline, {design}, at most"
+            goals.append(Goal(text, growth, MOST_GROWTH))
     publish(out / "explore", raw, rows, HEAD, cells, goals)
 
 
@@ -81,6 +94,23 @@ def measure(design: str) -> dict[str, Any]:
         "schedule_ms": schedule_ms,
         "ratio": schedule_ms / run_ms,
     }
+
+
+def compare(baseline: Path, design: str) -> dict[str, Any]:
+    """Times the schedules of a design with the commands of this release and of another."""
+
+    def time_schedules(driver: Path) -> float:
+        command: list[str | Path] = [driver, "explore", FOLDER / f"{design}.yaml", "--jobs", "1"]
+        command += ["--set", f"{DESIGNS[design]}=true"]
+        with tempfile.TemporaryDirectory(prefix="iot-ledger-") as out:
+            short, long = (
+                time_command([*command, "--schedules", str(count), "--out", out])["cpu_s"]
+                for count in (EXAMINED_SCHEDULES, EXAMINED_SCHEDULES + SCHEDULES)
+            )
+        return long - short
+
+    growth = time_schedules(DRIVER) / time_schedules(baseline / DRIVER.name)
+    return {"design": design, "growth": growth}
 
 
 def _time(work: Callable[[], Any]) -> float:

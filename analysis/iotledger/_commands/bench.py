@@ -45,14 +45,15 @@ def add_parser(commands: Commands) -> None:
         "simulator's cost per Fabric transaction, and with 20 to 2,000 peers; scale: large "
         "simulations; python: device "
         "programs in Python, compared with C++; chaincode: a call of a real chaincode; bft: BFT "
-        "ordering, compared with Raft; explore: a fault schedule, compared with a whole run; "
+        "ordering, compared with Raft; explore: a fault schedule, compared with a whole run, and "
+        "how soon the search finds known bugs; "
         "commands: whole commands, compared with a model in SimPy, "
         "which this benchmark installs; build: the compile time of a first run; units: the same "
         "for 2 to 16 cores, computed from the times of the compilation units; peers: the "
         "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
         "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so "
-        "on; all (the default): every benchmark except 'commands', 'build', 'units', 'peers' and "
-        "'growth'",
+        "on; all (the default): every benchmark except 'commands', 'build', 'units', 'peers', "
+        "'growth' and the searches of 'explore'",
     )
     bench.add_argument(
         "--repetitions",
@@ -73,15 +74,15 @@ def add_parser(commands: Commands) -> None:
         metavar="DIR",
         type=to_path,
         help="Git clone of another iot-ledger release, for the benchmarks 'ledger', 'commands', "
-        "'build' and 'peers' to measure too",
+        "'build', 'peers' and 'explore' to measure too",
     )
     bench.add_argument(
         "--only",
         metavar="NAME",
         action="append",
         default=[],
-        help="for the benchmark 'growth': multiply only this, such as faults or network.links; can "
-        "be repeated",
+        help="for the benchmark 'growth': multiply only this, such as faults or network.links; for "
+        "'explore': search only this design; can be repeated",
     )
     bench.set_defaults(command=execute)
 
@@ -102,6 +103,7 @@ def execute(options: argparse.Namespace) -> int:
         bench_peers,
         bench_python,
         bench_scale,
+        bench_search,
     )
     from .._bench.bench_goals import BenchError
 
@@ -109,18 +111,18 @@ def execute(options: argparse.Namespace) -> int:
     if not places.DRIVER.is_file():
         raise BadInput(f"bench: {NOT_INSTALLED}")
     baseline = options.baseline.absolute() if options.baseline else None
-    if baseline and options.what not in ("ledger", "commands", "build", "peers"):
+    if baseline and options.what not in ("ledger", "commands", "build", "peers", "explore"):
         raise BadInput(
-            "--baseline: expected with the benchmark ledger, commands, build or peers, got "
-            f"{options.what}"
+            "--baseline: expected with the benchmark ledger, commands, build, peers or explore, "
+            f"got {options.what}"
         )
     if baseline and not (baseline / places.DRIVER.name).is_file():
         raise BadInput(
             f"--baseline: expected a folder with the script {places.DRIVER.name}, got "
             f"'{options.baseline}'"
         )
-    if options.only and options.what != "growth":
-        raise BadInput(f"--only: expected with the benchmark growth, got {options.what}")
+    if options.only and options.what not in ("growth", "explore"):
+        raise BadInput(f"--only: expected with the benchmark growth or explore, got {options.what}")
     try:
         for name, part in (
             ("answer", bench_answer),
@@ -130,11 +132,14 @@ def execute(options: argparse.Namespace) -> int:
             ("python", bench_python),
             ("chaincode", bench_chaincode),
             ("bft", bench_bft),
-            ("explore", bench_explore),
         ):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)
-        if options.what in ("ledger", "all"):
+        if options.what in ("explore", "all") and not options.only:
+            bench_explore.run(options.out, options.repetitions, baseline)
+        if options.what == "explore":
+            bench_search.run(options.out, options.repetitions, baseline, options.only)
+        elif options.what in ("ledger", "all"):
             bench_many_peers.run(options.out, options.repetitions, baseline)
         elif options.what == "commands":
             bench_commands.run(options.out, options.repetitions, baseline)

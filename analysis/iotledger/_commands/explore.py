@@ -15,7 +15,7 @@ from typing import Any
 from . import caliper_options
 from .arguments import Commands, add_scenario, to_count, to_executor, to_path
 from .common import add_json, add_requirement, load_scenario, read_requirement, with_json
-from .errors import DONE, FAILED, BadInput, refuse, unwritable, warn
+from .errors import BAD_INPUT, DONE, FAILED, BadInput, one_line, printable, refuse, unwritable, warn
 
 
 def add_parser(commands: Commands) -> None:
@@ -25,7 +25,7 @@ def add_parser(commands: Commands) -> None:
         description="Search for faults that break the scenario's check or requirement, and shrink "
         "each failure to a scenario that replays it.",
         epilog="Exit code: 0 no failure was found; 1 a failure was found, or the search was "
-        "interrupted; 2 bad usage or bad input.",
+        "interrupted; 2 bad usage, bad input, or an error of the search without a failure.",
     )
     add_scenario(explore, has_seed=False)
     add_requirement(explore)
@@ -103,7 +103,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except ExecutorError as error:
         raise BadInput(f"--{error}") from None
     except OSError as error:
-        raise unwritable(error, out) from None
+        raise BadInput(one_line(unwritable(error, out))) from None  # exit code 1 would be a verdict
     except (Exception, SystemExit) as error:
         return refuse(error)
     print(exploration)
@@ -112,6 +112,9 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     if exploration.is_interrupted:
         print(f"interrupted: what was found is kept in {out}", file=sys.stderr)
     fields.update(scenario=core.name, **exploration.to_dict(), results=str(out))
+    if exploration.errors and not exploration.has_failed:
+        print(printable(f"iot-ledger: explore: {exploration.errors[0].text}"), file=sys.stderr)
+        return BAD_INPUT
     return DONE if exploration.passed else FAILED
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, Sequence
 
 from .._base import notebook, places
-from .._base.text import listed, noun, percent, shortened
+from .._base.text import listed, noun, shortened
 from .._results.terminal import wrap
 from .._runs.scenario import Scenario
 from .schedules import Fault, write_seconds
@@ -20,21 +20,27 @@ from .timeline import Timeline
 MOST_NODES = 8  # that a sentence names
 MOST_LETTERS = 300  # of a violation in a sentence
 NUMBERS = {1: "One fault is", 2: "Two faults are", 3: "Three faults are"}
-UNTESTED_SHARE = 0.01  # of the activity, from which on a note says that no fault came near it
+UNREPEATABLE = (
+    "Two runs without added faults differ, so the effects of faults are not counted, and a failure "
+    "may not replay. Does your code use the real clock, files, or random numbers other than "
+    "node.random?"
+)
+NO_VERDICT = "The search gives no verdict on the design."
 
 
 @dataclass(frozen=True)
 class Finding:
-    """A schedule that `explore` has singled out: for one kind of failure, or as the worst."""
+    """A schedule that `explore` has singled out: for a failure, an error, or as the worst."""
 
     label: str
-    """The kind of failure, or the quantity."""
+    """The kind of failure or error, or the quantity."""
     text: str
     """What happens with `faults`."""
     faults: Sequence[Fault]
     """The shrunk schedule, in addition to the scenario's own faults."""
     schedule: int
-    """The number of the first schedule with this failure and cause, or of the worst one, from 1."""
+    """The number of the first schedule with this failure and cause, or of the worst one, from 1;
+    0 for an error of the run without added faults."""
     count: int
     """How many schedules failed so, and hit nodes of the same roles; 1 for the worst."""
     scenario: Scenario = field(repr=False, compare=False)
@@ -44,7 +50,8 @@ class Finding:
     value: float | None = None
     """The quantity of the worst schedule, in its base unit."""
     replays: bool | None = None
-    """Whether a run of the saved scenario gave the same result; None after an interruption."""
+    """Whether a run of the saved scenario gave the same result, as it has for each failure; None
+    after an interruption."""
     timeline: Timeline | None = field(default=None, repr=False, compare=False)
     """What the report shows of that run."""
 
@@ -82,8 +89,9 @@ class Coverage(NamedTuple):
     last_end: float
     shortest: float
     longest: float
-    effective_schedules: int
-    """Those that changed any operation, record or ledger state of the run without them."""
+    effective_schedules: int | None
+    """Those that changed any operation, record or ledger state of the run without them; None if two
+    runs without them differ."""
     examined_faults: int
     """The faults of the first schedules, each of which was left out once after a pass."""
     effective_faults: int
@@ -95,7 +103,7 @@ class Exploration:
     """The result of `explore`. It is truthy if it `passed`, and prints as the command's answer."""
 
     failures: Sequence[Finding]
-    """One for each kind of failure, and then up to two that cause it at nodes of other roles."""
+    """The simplest first. Each kind of failure has up to three, with faults of different roles."""
     without_faults: Sequence[str] = ()
     """How the design fails without any added fault. Then only a search for the worst goes on."""
     worst: Finding | None = None
@@ -111,29 +119,42 @@ class Exploration:
     """What limits the answer."""
     schedules: Sequence[Sequence[Fault]] = field(default=(), repr=False)
     """All that were tried, in order."""
+    errors: Sequence[Finding] = ()
+    """Why some runs say nothing of the design, such as a full disk or an exception in the check."""
+    is_repeatable: bool = True
+    """Whether two runs without added faults gave the same results."""
 
     @property
     def passed(self) -> bool:
-        """Whether the search ended without finding a failure. This does not prove a design safe."""
-        return not (self.failures or self.without_faults or self.is_interrupted)
+        """Whether the search ended with no failure or error. This does not prove a design safe."""
+        return not (self.has_failed or self.errors or self.is_interrupted)
+
+    @property
+    def has_failed(self) -> bool:
+        """Whether a run has shown that the design fails."""
+        return bool(self.failures or self.without_faults)
 
     def __bool__(self) -> bool:
         return self.passed
 
     def tell(self, finding: Finding) -> list[str]:
-        """Returns the sentences about a failure, or about the worst schedule."""
+        """Returns the sentences about a failure, an error or the worst schedule."""
         tried = self.coverage.schedules if self.coverage else 0
         text = shortened(finding.text, MOST_LETTERS).rstrip(".")
         where = f"schedule {finding.schedule:,} of {tried:,}"
         if finding is self.worst:
             without = f", against {self.baseline} without added faults" if self.baseline else ""
-            opening = f"Worst found: {text}{without} ({where})."
-        else:
-            more = f"; {finding.count - 1:,} more like it" if finding.count > 1 else ""
-            first = next(other for other in self.failures if other.label == finding.label)
-            verdict = "No" if finding is first else "With another cause"
-            opening = f"{verdict}: {text} ({where}{more})."
-        return [opening, finding.tell_faults()]
+            return [f"Worst found: {text}{without} ({where}).", finding.tell_faults()]
+        if finding.count > 1:
+            where += f"; {finding.count - 1:,} more like it"
+        if any(finding is error for error in self.errors):
+            if not finding.faults:
+                return [f"Error of the search, without added faults: {text}."]
+            faults = "; ".join(map(str, finding.faults))
+            return [f"Error of the search: {text} ({where}).", f"In that schedule, {faults}."]
+        first = next(other for other in self.failures if other.label == finding.label)
+        verdict = "No" if finding is first else "With another cause"
+        return [f"{verdict}: {text} ({where}).", finding.tell_faults()]
 
     @property
     def findings(self) -> list[Finding]:
@@ -141,10 +162,15 @@ class Exploration:
         return [*filter(None, [self.worst]), *self.failures]
 
     def tell_verdict(self) -> list[str]:
-        """Returns the sentences that are not about a finding."""
+        """Returns the sentences that are not about a finding, and come before these."""
+        return self._tell_outcome() if self.is_repeatable else [UNREPEATABLE, *self._tell_outcome()]
+
+    def _tell_outcome(self) -> list[str]:
         if self.without_faults:
             reasons = shortened("; ".join(self.without_faults), MOST_LETTERS).rstrip(".")
             return [f"No: the design fails without any added fault: {reasons}."]
+        if self.errors and not self.failures:
+            return [NO_VERDICT]
         if self.findings or not self.coverage:
             return []
         count = self.coverage.schedules
@@ -179,6 +205,7 @@ class Exploration:
                     f"by {end}; search seed {self.seed}",
                 )
             )
+        if tried and tried.effective_schedules is not None:
             changing = tried.effective_schedules
             effect = f"{changing:,} of {tried.schedules:,} schedules changed the results"
             if tried.examined_faults:
@@ -191,7 +218,8 @@ class Exploration:
 
     def to_dict(self) -> dict[str, Any]:
         """Returns what `explore --json` prints."""
-        sentences = [line for finding in self.findings for line in self.tell(finding)]
+        told = [*self.findings, *self.errors]
+        sentences = [line for finding in told for line in self.tell(finding)]
         return {
             "passed": self.passed,
             "answer": [*self.tell_verdict(), *sentences],
@@ -202,6 +230,8 @@ class Exploration:
             "seed": self.seed,
             "interrupted": self.is_interrupted,
             "notes": list(self.notes),
+            "errors": [error.to_dict() for error in self.errors],
+            "repeatable": self.is_repeatable,
         }
 
     def _repr_html_(self) -> str:
@@ -212,7 +242,7 @@ class Exploration:
 
     def __str__(self) -> str:
         paragraphs = [wrap(sentence) for sentence in self.tell_verdict()]
-        for finding in self.findings:
+        for finding in (*self.findings, *self.errors):
             lines = [line for sentence in self.tell(finding) for line in wrap(sentence)]
             if finding.file:
                 lines.append(f"replay: {tell_command(finding.file)}")
@@ -227,13 +257,3 @@ def tell_command(file: Path) -> str:
     """Return the command that runs a saved scenario."""
     program = "./iot-ledger" if places.DRIVER.parent == Path.cwd() else "iot-ledger"
     return f"{program} run {shlex.quote(str(file))}"
-
-
-def tell_untested(share: float) -> list[str]:
-    """Return a note if much of a run's activity comes too late for a fault."""
-    if share < UNTESTED_SHARE:
-        return []
-    return [
-        f"{percent(share)} of the activity comes after the last start of a fault; to test it, "
-        "shorten explore.settle, or let the load go on after the activity"
-    ]

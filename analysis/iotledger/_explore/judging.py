@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import errno
 import hashlib
 import math
 import re
@@ -15,12 +16,13 @@ from typing import Any, Iterator, Mapping
 from .._base.blame import is_blamed
 from .._base.definition import HIGHER
 from .._base.text import amount
+from .._parts import checks
 from .._results import conditions, evaluator, gate, verdict
 from .._store.modules import is_users
 from .._subjects import SUBJECTS
 from .._subjects.outcomes import Activity
 from .._subjects.tables import Tables
-from .requests import Measure, Violation
+from .requests import Measure, Outcome, Violation
 
 # The tables that say what the design did. Others differ as soon as there is a fault.
 TELLING_TABLES = (
@@ -31,6 +33,8 @@ TELLING_TABLES = (
     "responses",
     "state",
 )
+# What the machine has run out of, or cannot do.
+SHORTAGES = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EMFILE, errno.ENOMEM)
 ADDRESS = re.compile(r" at 0x[0-9a-f]+")  # in the text of an object
 DETAILS = re.compile(r"[0-9]+([.,][0-9]+)*")
 
@@ -41,24 +45,33 @@ def of_check(text: str) -> Violation:
     return Violation(label if colon else DETAILS.sub("N", text), text)
 
 
-def of_error(error: BaseException) -> Violation:
-    """Return the failure of a run that an exception has ended."""
+def of_error(error: BaseException) -> Outcome:
+    """Return the outcome of a run that an exception has ended.
+
+    It is the design's failure only if a plug-in raised it, and not for lack of space or memory.
+    """
     name = type(error).__name__
     message = " ".join(str(error).partition("\n")[0].split())
+    if isinstance(error, OSError) and error.errno in SHORTAGES:
+        return Outcome(error=Violation(str(error.strerror), f"{name}: {message}"))
     frames = [
         frame for frame in traceback.extract_tb(error.__traceback__) if is_users(frame.filename)
     ]
-    if not is_blamed(error) or not frames:
-        return Violation(name, f"the run fails: {name}: {message}")
-    frame = frames[-1]
-    label = f"{name} in {Path(frame.filename).name}, line {frame.lineno}"
-    return Violation(label, f"{label}: {message}" if message else label)
+    label = name
+    if is_blamed(error) and frames:
+        label = f"{name} in {Path(frames[-1].filename).name}, line {frames[-1].lineno}"
+    text = f"{label}: {message}" if message else label
+    if checks.IN_CHECK in getattr(error, "__notes__", ()):
+        return Outcome(error=Violation(label, f"the check raised {text}"))
+    if not is_blamed(error) or isinstance(error, MemoryError):
+        return Outcome(error=Violation(label, text))
+    return Outcome((Violation(label, text),))
 
 
 def of_requirement(tables: Tables, requirement: str) -> Iterator[Violation]:
     """Yield a violation for each clause of a condition that a run does not meet."""
-    ((point, checks),) = gate.judge(evaluator.of(tables), conditions.parse(requirement)).items()
-    for check in checks:
+    ((point, clauses),) = gate.judge(evaluator.of(tables), conditions.parse(requirement)).items()
+    for check in clauses:
         if check.error:
             yield Violation(f"{check.clause.text} not measured", check.error)
         elif not check.passed:

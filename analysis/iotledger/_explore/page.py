@@ -9,7 +9,7 @@ import math
 from pathlib import Path
 from typing import Any, Sequence
 
-from .._base.text import noun
+from .._base.text import listed, noun, shortened
 from .._figures import report_page
 from .._figures.report_figures import AXIS, FAULT_COLOUR, layout, literal, title
 from .._figures.report_page import Fact, Opening, Section, Table, Verdict
@@ -25,37 +25,46 @@ COLOURS = {
     FAILED: "#D55E00",
 }
 MOST_LANES = 14
+MOST_LETTERS = 60  # of a label in a heading
 HEAD = ("node", "operation", "effect", "outcome", "start [s]", "end [s]")
 
 
 def write(out: Path, name: str, exploration: Exploration) -> Path:
     """Write report.html. @param name of the scenario @return its path"""
+    told = [*exploration.findings, *exploration.errors]
     sentences = exploration.tell_verdict()
-    for finding in exploration.findings:
-        sentences += exploration.tell(finding)
+    if told:
+        sentences += exploration.tell(told[0])
+    if len(told) > 1:
+        sentences.append(f"This is the first of {len(told)} findings below.")
     verdict = None
     if sentences and sentences[0].startswith("No: "):
         verdict = Verdict("No:", False)
         sentences[0] = sentences[0].removeprefix("No: ")
     facts = [Fact(label.capitalize(), text) for label, text in exploration.tell_coverage()]
+    sections = [_show(exploration, number, finding) for number, finding in enumerate(told)]
     return report_page.write(
         out,
         name=name,
         swept=f"explore · search seed {exploration.seed}",
         opening=Opening("", sentences, verdict, [], [], facts),
-        chapters=[("", [_show(*entry) for entry in enumerate(exploration.findings)])],
+        chapters=[("", sections)],
     )
 
 
-def _show(number: int, finding: Finding) -> Section:
-    note = finding.tell_faults()
+def _show(exploration: Exploration, number: int, finding: Finding) -> Section:
+    caption = f"{number + 1}. {shortened(finding.label, MOST_LETTERS)}"
+    if finding.faults:
+        causes = dict.fromkeys(f"{fault.type} of {fault.node}" for fault in finding.faults)
+        caption += f": {listed(list(causes))}"
+    note = " ".join(exploration.tell(finding))
+    timeline = finding.timeline
+    if timeline and timeline.origin:
+        note += f" The result tables count from the start of the run: add {timeline.origin:.3f} s."
     if finding.file:
         note += f" Replay: {tell_command(finding.file)}"
-    timeline = finding.timeline
     if not timeline or not timeline.faults:
-        return Section(finding.label, note)
-    if timeline.origin:
-        note += f" The result tables count from the start of the run: add {timeline.origin:.3f} s."
+        return Section(caption, note)
     rows = [
         [span.node, span.what, span.fate, span.outcome, _tell(span.begin), _tell(span.end)]
         for span in timeline.hit
@@ -65,7 +74,7 @@ def _show(number: int, finding: Finding) -> Section:
     if count > len(rows):
         heading += f" (the first {len(rows)})"
     return Section(
-        finding.label,
+        caption,
         note,
         plots={f"timeline-{number}": _draw(timeline)},
         legend=list(COLOURS.items()),

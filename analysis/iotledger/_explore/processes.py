@@ -15,6 +15,7 @@ import tempfile
 import threading
 from collections import deque
 from concurrent.futures import Future, wait
+from dataclasses import replace
 from multiprocessing import Pipe
 from pathlib import Path
 from typing import Any, Generator, Iterable
@@ -117,7 +118,13 @@ class Pool:
         self._closed: set[str] = set()  # identities of jobs
 
     def ask(self, request: Request) -> Outcome:
-        """Return a run's outcome."""
+        """Return a run's outcome. After an error, such as a killed process, it tries once more."""
+        outcome = self._attempt(request)
+        if outcome.error:
+            return replace(self._attempt(request), first_error=outcome.error.text)
+        return outcome
+
+    def _attempt(self, request: Request) -> Outcome:
         for _ in range(2):
             if not (process := self._borrow(request.job)):
                 break
@@ -161,14 +168,19 @@ def simulate(request: Request) -> Outcome:
 
 
 def simulate_all(
-    requests: Iterable[Request], executor: Any, window: int
+    requests: Iterable[Request | None], executor: Any, window: int
 ) -> Generator[Outcome, None, None]:
-    """Yield the outcomes of runs in their order. @param window how many are asked for at a time"""
+    """Yield the outcomes of runs in their order.
+
+    @param requests None: the next one depends on an outcome that has not been yielded
+    @param window how many are asked for at a time
+    """
     pending: deque[Future[Outcome]] = deque()
     try:
         for request in requests:
-            pending.append(executor.submit(simulate, request))
-            if len(pending) >= window:
+            if request:
+                pending.append(executor.submit(simulate, request))
+            if not request or len(pending) >= window:
                 yield _await(pending.popleft())
         while pending:
             yield _await(pending.popleft())

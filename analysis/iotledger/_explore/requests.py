@@ -9,6 +9,7 @@ import enum
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
+from .recording import Recording
 from .schedules import Schedule
 
 if TYPE_CHECKING:
@@ -19,8 +20,11 @@ if TYPE_CHECKING:
 class Method(enum.Enum):
     """How a schedule is simulated."""
 
-    OBSERVE = enum.auto()  # without added faults, for the baseline
-    FORK = enum.auto()  # in a copy of a process that has set the run up, as a script adds faults
+    DESCRIBE = enum.auto()  # without added faults, for the baseline
+    OBSERVE = enum.auto()  # without added faults, with a recording of the whole run
+    FORK = enum.auto()  # in a copy of a process that has set the run up, with a recording
+    UNFORKED = enum.auto()  # as PLAIN, but the faults begin a tick early, as they do in a fork
+    RECORD = enum.auto()  # as PLAIN, with a recording
     PLAIN = enum.auto()  # as a scenario that lists the faults
     REPLAY = enum.auto()  # the same from a saved file, with a timeline
 
@@ -40,8 +44,7 @@ class Job:
     pickled: bytes = field(repr=False)  # these objects
     environment: tuple[tuple[str, str], ...]  # what another machine needs of this one's
     keeps_programs: bool = True  # whether real chaincodes go on from run to run
-    baseline_origin: float = 0.0  # [s] as `Baseline.origin`
-    slowest: tuple[tuple[str, float], ...] = ()  # as `Baseline.slowest`
+    baseline: Baseline | None = None  # None before DESCRIBE
     patience: float | None = None  # [s] of real time for a run; None: no limit
 
 
@@ -74,14 +77,25 @@ class Measure(NamedTuple):
 class Outcome:
     """What a run has shown."""
 
-    violations: tuple[Violation, ...] = ()
+    violations: tuple[Violation, ...] = ()  # of the design
     measure: Measure | None = None
     digest: str = ""  # of the tables that say what the design did
+    error: Violation | None = None  # why the run says nothing of the design
+    first_error: str = ""  # of an earlier attempt at this run
     refusal: str = ""  # why the simulator does not accept the schedule
     has_programs: bool = False  # whether it has a real chaincode
+    fork_hazard: str = ""  # what the user's code has that forks would lack or share
     baseline: Baseline | None = None
+    recording: Recording = field(default_factory=Recording)
     timeline: Timeline | None = None
 
     def find(self, label: str) -> Violation | None:
         """Return the violation of a kind, if the run has one."""
         return next((violation for violation in self.violations if violation.label == label), None)
+
+
+class Trial(NamedTuple):
+    """A schedule that has been simulated."""
+
+    schedule: Schedule
+    outcome: Outcome

@@ -6,19 +6,21 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import os
 import re
 from pathlib import Path
-from typing import Any, Iterator, Mapping
+from typing import Any, Iterator, Mapping, Sequence
 
 from .. import _core
-from .._base import files
 from .._base.points import yaml_texts
 from .._runs.scenario import Scenario
 from .._store.mentions import json_text
-from .schedules import Schedule
+from .schedules import Fault, Schedule
 
 MARK = "# Found by iot-ledger explore: "
+DRAFT = ".draft.yaml"
+FINGERPRINT_DIGITS = 6
 MOST_LETTERS = 40  # of a label in a file name
 NOT_INHERITED = ("name", "question", "answer", "sweep")
 PLAIN_TEXT = re.compile(r'"([A-Za-z0-9][\w.*-]*)"')  # in JSON: it needs no quotes in YAML
@@ -34,6 +36,7 @@ class Saver:
         self._source = source
         self._folder = folder
         self._keys = yaml_texts(scenario.to_yaml())
+        self._made: set[Path] = set()
 
     def add_faults(self, schedule: Schedule) -> Scenario:
         """Return the scenario with further faults."""
@@ -42,21 +45,42 @@ class Saver:
     def _list_faults(self, schedule: Schedule) -> list[Any]:
         return [*(self._keys.get("faults") or ()), *(fault.to_dict() for fault in schedule)]
 
-    def save(self, label: str, text: str, schedule: Schedule) -> Path:
-        """Write a scenario that includes the source, so that it follows a correction there.
+    @contextlib.contextmanager
+    def draft(self, label: str, text: str, faults: Sequence[Fault]) -> Iterator[Path]:
+        """Yield a hidden scenario file, which is removed unless `keep` is called.
 
-        If there is no source, or an include cannot express the scenario, the file has all its keys.
+        It includes the source, so that it follows a correction there. If there is no source, or an
+        include cannot express the scenario, it has all its keys. Its name, and so the folder of its
+        results, is its own.
         """
-        words = re.findall(r"[a-z0-9]+", label.lower())
-        stem = "-".join(words)[:MOST_LETTERS].rstrip("-") or "failure"
-        name = f"{self._scenario.name}-{stem}"
+        keys = self._write_keys(tuple(faults))
+        fingerprint = hashlib.sha256(keys.encode()).hexdigest()[:FINGERPRINT_DIGITS]
+        name = f"{self._scenario.name}-{_make_stem(label)}-{fingerprint}"
         head = f"{MARK}{' '.join(text.split())}\nname: {json_text(name)}\n"
-        contents = (head + self._write_keys(schedule)).encode()
+        path = self._folder / DRAFT
+        try:
+            path.write_bytes((head + keys).encode())
+            yield path
+        finally:
+            path.unlink(missing_ok=True)
+
+    def keep(self, draft: Path, label: str, superseded: Path | None = None) -> Path:
+        """Give a draft a file name that no other scenario has.
+
+        @param superseded the file of the same finding before it was shrunk; only if this search has
+            made it, it is removed
+        """
+        if superseded and superseded in self._made:
+            self._made.remove(superseded)
+            superseded.unlink(missing_ok=True)
+        stem = _make_stem(label)
         path, number = self._folder / f"{stem}.yaml", 1
-        while path.exists() and path.read_bytes() != contents:  # an earlier one may be edited
+        while path.exists():
+            if path.read_bytes() == draft.read_bytes():
+                return path
             number += 1
             path = self._folder / f"{stem}-{number}.yaml"
-        files.write_bytes(path, contents)
+        self._made.add(draft.rename(path))
         return path
 
     def _write_keys(self, schedule: Schedule) -> str:
@@ -82,6 +106,11 @@ class Saver:
             if key != "faults":
                 lines.append(f"{key}: {_write(value)}")
         return "".join(f"{line}\n" for line in lines)
+
+
+def _make_stem(label: str) -> str:
+    words = re.findall(r"[a-z0-9]+", label.lower())
+    return "-".join(words)[:MOST_LETTERS].rstrip("-") or "failure"
 
 
 def _strip(keys: Mapping[str, Any]) -> dict[str, Any]:

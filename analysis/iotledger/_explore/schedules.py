@@ -10,6 +10,7 @@ from typing import Any, Iterable, NamedTuple
 from .._base.text import listed, percent
 
 DIGITS = 6  # of times [s]
+TICK = 1e-9  # [s] A scenario's fault precedes the other events of its instant, and so must ours.
 
 
 class Fault(NamedTuple):
@@ -29,6 +30,11 @@ class Fault(NamedTuple):
     """The share of packets that a degraded link drops."""
     delay: float = 0.0
     """What a degraded link adds [s]."""
+
+    @property
+    def end(self) -> float:
+        """When the fault ends [s]."""
+        return self.at + self.duration
 
     def to_dict(self) -> dict[str, Any]:
         """Returns the fault as an entry of the key `faults`."""

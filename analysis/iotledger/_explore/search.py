@@ -1,23 +1,19 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The search: tries schedules, and shrinks, saves and replays one for each kind of failure."""
+"""The search as a whole: from a scenario to an `Exploration` and its folder."""
 
 from __future__ import annotations
 
 import contextlib
 import errno
-import itertools
-import math
 import os
 import sys
 import tempfile
-import time
 import warnings
 from dataclasses import replace
 from pathlib import Path
-from random import Random
-from typing import Any, Callable, Iterator, Mapping, Sequence
+from typing import Any, Callable, Mapping, Sequence
 
 from .._base import files, places
 from .._base.caller import brief_errors
@@ -31,22 +27,32 @@ from .._runs.scenario import Scenario, ScenarioLike
 from .._store import profile_facts
 from .._store.mentions import json_text
 from . import page
-from .exploration import Coverage, Exploration, Finding, tell_untested
-from .leads import MOST_KINDS, Lead, Trial, group_failures, list_leads, rank, shrink_all
-from .requests import Outcome
-from .runner import Runner, make_job
+from .climber import Climber
+from .exploration import Coverage, Exploration, Finding
+from .findings import Findings, rank
+from .guide import Guide
+from .notes import list_notes
+from .requests import Outcome, Trial
+from .runner import Runner, ShortcutError, make_job
 from .saving import Saver
-from .schedules import Schedule, replace_fault
+from .schedules import replace_fault
 from .space import Space
+from .trials import Budget, Strategy, try_schedules
 
 SCHEDULES = 200  # without another limit
 SUMMARY = "explore.json"  # in the output folder
 EXAMINED_SCHEDULES = 20  # whose faults are left out one by one after a pass
-# A search for the worst goes in rounds. After the first ones, most schedules vary the worst so far.
-ROUND = 20
-RANDOM_ROUNDS = 3
-VARIED = 0.7
-PARENTS = 3
+UNFORKED_SCHEDULES = 2  # the last ones, which are run again to check the forks
+
+
+class ExplorationError(RuntimeError):
+    """`explore` had an error, such as a full disk, and found no failure. It says nothing of the
+    design. `exploration` has the details.
+    """
+
+    def __init__(self, exploration: Exploration):
+        super().__init__(" ".join(exploration.tell(exploration.errors[0])))
+        self.exploration = exploration
 
 
 class ExplorationInterrupted(KeyboardInterrupt):
@@ -82,7 +88,6 @@ class Search:
         self._job = make_job(scenario, quantity)
         self._source = source
         self._seed = seed
-        self._tried: list[Trial] = []
         self._show: Callable[[str, float], None] = lambda step, share: None
 
     def run(
@@ -126,188 +131,118 @@ class Search:
             return Exploration([], seed=self._seed, is_interrupted=True)
         if base.refusal:
             raise ValueError(base.refusal)
-        known = [violation.text for violation in base.violations]
-        if not base.baseline or (known and not self._job.quantity):
-            return Exploration([], known, seed=self._seed)
-        space = Space(self._scenario.core, base.baseline)
-        exploration = self._search(space, base, folder)
-        if self._runner.keeps_programs and any(
-            finding.replays is False for finding in exploration.findings
-        ):
-            self._runner.restart_programs()  # the contract keeps state after all
-            exploration = self._search(space, base, folder)
-        return replace(exploration, without_faults=known)
+        exploration = Exploration([])
+        if base.error:
+            error = Finding(base.error.label, base.error.text, (), 0, 1, self._scenario)
+            exploration = Exploration([], errors=[error])
+        elif base.baseline:
+            space = Space(self._scenario.core, base.baseline, base.recording)
+            saver = Saver(self._scenario, self._source, folder)
+            try:
+                exploration = self._search(space, base, saver)
+            except ShortcutError:
+                self._runner.stop_shortcuts()
+                exploration = self._search(space, base, saver)
+        return replace(
+            exploration,
+            without_faults=[violation.text for violation in base.violations],
+            seed=self._seed,
+            is_repeatable=self._runner.is_repeatable,
+        )
 
-    def _search(self, space: Space, base: Outcome, folder: Path) -> Exploration:
-        self._tried = []
-        leads = None
+    def _search(self, space: Space, base: Outcome, saver: Saver) -> Exploration:
+        findings = Findings(base, self._runner, saver, self._job.quantity)
+        guide = Guide(space, base)
+        tried = findings.tried
         effects: list[bool] = []
         is_interrupted = False
         try:
-            self._try_schedules(space)
-            if self._job.quantity and not (base.measure or rank(self._tried)):
+            self._try_schedules(space, guide, findings)
+            if self._job.quantity and not (base.measure or rank(tried) or findings.list_errors()):
                 raise ValueError(
                     f"--worst: expected a quantity that the runs have, got '{self._job.quantity}'"
                 )
-            leads = list_leads(self._tried, base)
-            for share in shrink_all(leads, self._tried, space, self._runner):
+            for share in findings.shrink(space):
                 self._show("shrinking", 0.9 + 0.1 * share)
-            if not leads:
+            has_findings = (
+                findings.get_worst() or findings.list_failures() or findings.list_errors()
+            )
+            if self._runner.is_repeatable and not has_findings:
                 self._show("counting the faults that had an effect", 0.9)
-                effects = self._examine_faults(base)
+                effects = self._examine_faults(tried, base)
         except KeyboardInterrupt:
             is_interrupted = True
-        leads = list_leads(self._tried, base) if leads is None else leads
-        saver = Saver(self._scenario, self._source, folder)
-        findings = [self._save(lead, saver) for lead in leads]
-        try:
-            for place, lead in enumerate(() if is_interrupted else leads):
-                findings[place] = self._replay(lead, findings[place])
-        except KeyboardInterrupt:
-            is_interrupted = True
-        worst = findings.pop(0) if leads and leads[0].worst else None
-        notes = list(self._list_notes(space, base, [*findings, *filter(None, [worst])]))
-        if options := self._list_not_simulated(saver):
+        for _, outcome in tried:  # the guide has not learned from the last ones
+            guide.corpus.add_timers(outcome.recording.timers)
+        notes = list(list_notes(space, self._runner, findings, guide.corpus.list_timers()))
+        if options := self._list_not_simulated(tried, saver):
             notes.insert(0, f"The verdict may depend on what is {tell_not_simulated(options)}.")
         return Exploration(
-            findings,
-            worst=worst,
+            findings.list_failures(),
+            worst=findings.get_worst(),
             baseline=base.measure.text if base.measure else "",
-            coverage=self._cover(space, base, effects) if self._tried else None,
-            seed=self._seed,
+            coverage=self._cover(space, tried, base, effects) if tried else None,
             is_interrupted=is_interrupted,
             notes=notes,
-            schedules=[schedule for schedule, _ in self._tried],
+            schedules=[schedule for schedule, _ in tried],
+            errors=findings.list_errors(),
         )
 
-    def _list_not_simulated(self, saver: Saver) -> Sequence[str]:
+    def _try_schedules(self, space: Space, guide: Guide, findings: Findings) -> None:
+        strategy: Strategy = guide
+        if self._job.quantity:
+            strategy = Climber(space, guide)
+        trials = try_schedules(self._runner, strategy, self._seed, self._budget)
+        with contextlib.closing(trials):
+            for trial in trials:
+                findings.add(trial)
+                self._show("trying schedules", 0.9 * self._budget.share(len(findings.tried)))
+        finished = [trial for trial in findings.tried if trial.outcome.digest]
+        self._runner.check_forks(finished[-UNFORKED_SCHEDULES:])
+
+    def _list_not_simulated(self, tried: Sequence[Trial], saver: Saver) -> Sequence[str]:
         """Return the options of a mosquitto.conf that are left out, given that there are faults."""
-        schedule = next(
-            (schedule for schedule, outcome in self._tried if not outcome.refusal), None
-        )
+        schedule = next((schedule for schedule, outcome in tried if not outcome.refusal), None)
         scenario = saver.add_faults(schedule) if schedule else self._scenario
         return read_heading(scenario.to_yaml()).not_simulated
 
-    def _try_schedules(self, space: Space) -> None:
-        """Try schedules until the budget is used. Each depends only on the seed and its number."""
-        self._budget.begin()
-        while self._budget.allows(len(self._tried)):
-            drawn: list[Schedule] = []
-            for place, outcome in enumerate(self._runner.search(self._draw_round(space, drawn))):
-                self._tried.append(Trial(drawn[place], outcome))
-                self._show("trying schedules", 0.9 * self._budget.share(len(self._tried)))
-
-    def _draw_round(self, space: Space, drawn: list[Schedule]) -> Iterator[Schedule]:
-        """Yield the schedules that depend on no further outcome, and add them to `drawn`."""
-        first = len(self._tried)
-        parents = rank(self._tried)[:PARENTS] if first >= RANDOM_ROUNDS * ROUND else []
-        for place in range(first, first + ROUND) if self._job.quantity else itertools.count(first):
-            if not self._budget.allows(place):
-                return
-            random = Random(f"{self._seed} {place}")
-            if parents and random.random() < VARIED:
-                parent = self._tried[random.choice(parents)]
-                drawn.append(space.vary(random, parent.schedule))
-            else:
-                drawn.append(space.draw(random))
-            yield drawn[-1]
-
-    def _examine_faults(self, base: Outcome) -> list[bool]:
+    def _examine_faults(self, tried: Sequence[Trial], base: Outcome) -> list[bool]:
         """Return whether each fault of the first schedules changes the results of its schedule."""
         pairs = [
             (replace_fault(schedule, place), outcome.digest)
-            for schedule, outcome in self._tried[:EXAMINED_SCHEDULES]
+            for schedule, outcome in tried[:EXAMINED_SCHEDULES]
             for place in range(len(schedule))
             if not outcome.refusal
         ]
-        others = list(dict.fromkeys(rest for rest, _ in pairs if rest))
-        digests = {
-            rest: outcome.digest for rest, outcome in zip(others, self._runner.search(others))
-        }
-        return [digests.get(rest, base.digest) != digest for rest, digest in pairs]
+        digests = {schedule: outcome.digest for schedule, outcome in tried} | {(): base.digest}
+        others = list(dict.fromkeys(rest for rest, _ in pairs if rest not in digests))
+        for rest, outcome in zip(others, self._runner.search(others)):
+            digests[rest] = outcome.digest
+        return [digests[rest] != digest for rest, digest in pairs]
 
-    def _save(self, lead: Lead, saver: Saver) -> Finding:
-        schedule, outcome = lead.examples[0]
-        value = None
-        if lead.worst and outcome.measure:
-            value = outcome.measure.value
-            text = f"the {outcome.measure.label} is {outcome.measure.text}"
-        else:
-            text = next(
-                violation.text for violation in outcome.violations if violation.label == lead.label
-            )
-        name = f"worst {self._job.quantity}" if lead.worst else lead.label
-        file = saver.save(name, text, schedule)
-        scenario = saver.add_faults(schedule)
-        number, count = lead.places[0] + 1, len(lead.places)
-        return Finding(lead.label, text, schedule, number, count, scenario, file, value)
-
-    def _replay(self, lead: Lead, finding: Finding) -> Finding:
-        assert finding.file
-        outcome = self._runner.replay(finding.file)
-        return replace(finding, replays=lead.holds(outcome), timeline=outcome.timeline)
-
-    def _cover(self, space: Space, base: Outcome, effects: Sequence[bool]) -> Coverage:
-        faults = [fault for schedule, _ in self._tried for fault in schedule]
+    def _cover(
+        self, space: Space, tried: Sequence[Trial], base: Outcome, effects: Sequence[bool]
+    ) -> Coverage:
+        faults = [fault for schedule, _ in tried for fault in schedule]
         types, nodes = {fault.type for fault in faults}, {fault.node for fault in faults}
+        changing = sum(
+            outcome.digest != base.digest and not (outcome.refusal or outcome.error)
+            for _, outcome in tried
+        )
         return Coverage(
-            len(self._tried),
+            len(tried),
             len(faults),
-            [name for name in space.types if name in types],
+            [name for name in space.victims if name in types],
             [node for node in space.nodes if node in nodes],
             space.first,
             space.last,
             space.deadline,
             space.shortest,
-            space.longest,
-            sum(
-                outcome.digest != base.digest and not outcome.refusal for _, outcome in self._tried
-            ),
+            max(space.usual, *(fault.duration for fault in faults)),
+            changing if self._runner.is_repeatable else None,
             len(effects),
             sum(effects),
         )
-
-    def _list_notes(
-        self, space: Space, base: Outcome, findings: Sequence[Finding]
-    ) -> Iterator[str]:
-        for finding in findings:
-            if finding.replays is False:
-                yield (
-                    f"'{finding.label}' did not happen again in a replay; does your code use the "
-                    "real clock, files, or random numbers other than node.random?"
-                )
-        if (kinds := len(group_failures(self._tried, base))) > MOST_KINDS:
-            yield (
-                f"{kinds - MOST_KINDS} more kinds of failure are not shown; a check names the kind "
-                "before a colon, and the details after it"
-            )
-        if refusals := [outcome.refusal for _, outcome in self._tried if outcome.refusal]:
-            yield f"{len(refusals)} schedules could not be run: {refusals[0]}"
-        if self._runner.has_programs and not self._runner.keeps_programs:
-            yield "the chaincode keeps state in its process, so each schedule restarted it"
-        yield from tell_untested(space.untested)
-
-
-class Budget:
-    """How long a search goes on. @param schedules, seconds None: no such limit"""
-
-    def __init__(self, schedules: int | None, seconds: float | None):
-        self._schedules = schedules or math.inf
-        self._seconds = seconds or math.inf
-        self._began = 0.0
-
-    def begin(self) -> None:
-        """Start the clock."""
-        self._began = time.monotonic()
-
-    def share(self, tried: int) -> float:
-        """Return how much is used, from 0 to 1, after some schedules."""
-        elapsed = time.monotonic() - self._began
-        return min(max(tried / self._schedules, elapsed / self._seconds), 1.0)
-
-    def allows(self, tried: int) -> bool:
-        """Return whether another schedule may begin. The first one always may."""
-        return tried == 0 or self.share(tried) < 1
 
 
 def _check_place(out: Path) -> None:
@@ -321,6 +256,7 @@ def _without_files(exploration: Exploration) -> Exploration:
         exploration,
         failures=[replace(failure, file=None) for failure in exploration.failures],
         worst=exploration.worst and replace(exploration.worst, file=None),
+        errors=[replace(error, file=None) for error in exploration.errors],
     )
 
 
@@ -360,6 +296,8 @@ def explore(
 
     Raises:
         ValueError: The scenario is invalid, has nothing to test, or has no time for a fault.
+        RuntimeError: The search had an error, such as a full disk or an exception in the check, and
+            found no failure. Its attribute `exploration` has the `errors`.
         KeyboardInterrupt: After Ctrl-C. Its attribute `exploration` has what was found until then.
     """
     for name, limit in (("schedules", schedules), ("seconds", seconds)):
@@ -374,4 +312,6 @@ def explore(
     exploration = search.run(folder, schedules, seconds, jobs, executor, steps)
     if exploration.is_interrupted:
         raise ExplorationInterrupted(exploration)
+    if exploration.errors and not exploration.has_failed:
+        raise ExplorationError(exploration)
     return exploration

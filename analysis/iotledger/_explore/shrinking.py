@@ -8,10 +8,9 @@ from __future__ import annotations
 import math
 from typing import Callable, Iterator, Sequence
 
-from .schedules import DIGITS, Fault, Schedule, make_schedule, replace_fault
-from .space import Space
+from .schedules import DIGITS, Fault, Schedule, replace_fault
+from .space import PLAIN_TYPES, Space
 
-PLAIN_TYPES = ("link-down", "crash")
 ROUND_DURATIONS = (0.1, 0.5, 1, 2, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 600, 1800)  # [s]
 
 # Returns the first of some schedules that is still of interest, if any.
@@ -36,8 +35,7 @@ def _list_simpler(schedule: Schedule, space: Space) -> Iterator[Schedule]:
         yield from ((fault,) for fault in schedule)
         yield from (replace_fault(schedule, place) for place in range(len(schedule)))
         for fault in schedule:  # one long fault may do the work of several
-            longest = min(space.longest, space.deadline - fault.at)
-            yield make_schedule([fault._replace(duration=longest)])
+            yield space.fit([fault._replace(duration=math.inf)])
     for simplify in (_list_plainer, _list_shorter, _list_rounder):
         for place, fault in enumerate(schedule):
             yield from (replace_fault(schedule, place, simpler) for simpler in simplify(fault))
@@ -54,6 +52,10 @@ def _list_shorter(fault: Fault) -> Iterator[Fault]:
     for duration in ROUND_DURATIONS:
         if duration < fault.duration:
             yield fault._replace(duration=float(duration))
+    for decimals in range(-3, 0):  # such as 3000, 3600 and 3620 for 3621 s
+        shorter = math.floor(fault.duration * 10**decimals) * 10**-decimals
+        if ROUND_DURATIONS[-1] < shorter < fault.duration:
+            yield fault._replace(duration=float(shorter))
     yield from (fault._replace(duration=duration) for duration in _round(fault.duration))
 
 

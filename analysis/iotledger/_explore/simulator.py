@@ -15,6 +15,7 @@ import json
 import os
 import pickle
 import shutil
+import threading
 from dataclasses import replace
 from pathlib import Path
 from typing import Callable
@@ -28,14 +29,13 @@ from .._parts.world import Controls
 from .._runs.session import Session
 from .._store.mentions import json_text
 from .._subjects.tables import Tables
-from . import judging, timeline
-from .baseline import Observer
+from . import baseline, judging, timeline
+from .recorder import Recorder
 from .requests import Job, Method, Outcome, Request, Violation
-from .schedules import Fault, Schedule
+from .schedules import TICK, Fault, Schedule
 
 RUN = 1  # a schedule belongs to one run number
-TICK = 1e-9  # [s] A scenario's fault precedes the other events of its instant, and so must ours.
-CRASHED = "the simulation crashed"
+CRASHED = "the simulation's process died"
 
 
 class Simulator:
@@ -45,111 +45,154 @@ class Simulator:
         """@param folder for the tables of the latest run"""
         self._folder = folder
         self._has_run = False
-        self._prepared: Session | None = None  # at the moment from which the times of faults count
+        self._threads = set(threading.enumerate())  # that are not the user's
+        # At the moment from which the times of faults count.
+        self._prepared: tuple[Session, Recorder] | None = None
 
     def answer(self, request: Request) -> Outcome:
         """Simulate a run. An exception in it is its outcome."""
-        self._clear()
-        if request.method is not Method.FORK and self._prepared:
-            self._prepared.close()
-            self._prepared = None
         methods = {
+            Method.DESCRIBE: self._describe,
             Method.OBSERVE: self._observe,
             Method.FORK: self._fork,
+            Method.UNFORKED: self._run_plainly,
+            Method.RECORD: self._record,
             Method.PLAIN: self._run_plainly,
-            Method.REPLAY: self._run_plainly,
+            Method.REPLAY: self._replay,
         }
-        return _attempt(lambda: methods[request.method](request))
+
+        def simulate() -> Outcome:
+            self._clear()
+            if request.method is not Method.FORK and self._prepared:
+                self._prepared[0].close()
+                self._prepared = None
+            return methods[request.method](request)
+
+        return _attempt(simulate)
 
     def _clear(self) -> None:
         shutil.rmtree(self._folder, ignore_errors=True)
         self._folder.mkdir()
 
-    def _start(self, job: Job, scenario: _core.Scenario, takes_faults: bool) -> Session:
+    def _open(self, job: Job, scenario: _core.Scenario) -> Session:
         objects = Objects(dict.fromkeys(job.object_names))
-        session = Session(scenario, RUN, self._folder, Traces().arguments(), objects)
-        if takes_faults:
+        return Session(scenario, RUN, self._folder, Traces().arguments(), objects)
+
+    def _start_recorded(self, job: Job, schedule: Schedule) -> tuple[Session, Recorder]:
+        """Set up a run that lists some faults; without any, it takes them later."""
+        assert job.baseline
+        session = self._open(job, _parse(job, schedule))
+        recorder = Recorder(session.stage, job.baseline)
+        if not schedule:
             session.run.expect_faults()
         session.start(job.pickled)
-        return session
+        recorder.listen()
+        return session, recorder
+
+    def _finish(self, job: Job, session: Session, recorder: Recorder | None = None) -> Outcome:
+        session.advance()
+        session.finish()
+        return self._judge(job, session, recorder)
+
+    def _describe(self, request: Request) -> Outcome:
+        job = request.job
+        scenario = _parse(job, ())
+        session = self._open(job, scenario)
+        session.run.expect_faults()
+        session.start(job.pickled)
+        outcome = self._finish(job, session)
+        return replace(
+            outcome,
+            baseline=baseline.describe(self._read(job), scenario.nodes, session.run.now()),
+            has_programs=(self._folder / "logs" / "functions.json").exists(),
+        )
 
     def _observe(self, request: Request) -> Outcome:
-        scenario = _parse(request.job, ())
-        session = self._start(request.job, scenario, takes_faults=True)
-        observer = Observer(session.stage)
-        session.advance()
-        end = session.run.now()
-        session.finish()
-        outcome = self._judge(request.job, session)
-        baseline = observer.describe(self._read(request.job), scenario.nodes, end)
-        has_programs = (self._folder / "logs" / "functions.json").exists()
-        return replace(outcome, baseline=baseline, has_programs=has_programs)
+        session, recorder = self._start_recorded(request.job, ())
+        recorder.begin_whole_run()
+        return self._finish(request.job, session, recorder)
+
+    def _record(self, request: Request) -> Outcome:
+        session, recorder = self._start_recorded(request.job, request.schedule)
+        recorder.begin(request.schedule)
+        return self._finish(request.job, session, recorder)
 
     def _run_plainly(self, request: Request) -> Outcome:
+        advance = TICK if request.method is Method.UNFORKED else 0.0
+        session = self._open(request.job, _parse(request.job, request.schedule, advance))
+        session.start(request.job.pickled)
+        return self._finish(request.job, session)
+
+    def _replay(self, request: Request) -> Outcome:
         job = request.job
-        if request.method is Method.REPLAY:
-            scenario = _core.Scenario.load(request.file).at_point({})
-        else:
-            scenario = _parse(job, request.schedule)
-        session = self._start(job, scenario, takes_faults=False)
-        session.advance()
-        session.finish()
-        outcome = self._judge(job, session)
-        if request.method is Method.REPLAY:
-            return replace(outcome, timeline=timeline.read(self._read(job), dict(job.slowest)))
-        return outcome
+        assert job.baseline
+        session = self._open(job, _core.Scenario.load(request.file).at_point({}))
+        session.start(job.pickled)
+        outcome = self._finish(job, session)
+        return replace(outcome, timeline=timeline.read(self._read(job), job.baseline.slowest))
 
     def _fork(self, request: Request) -> Outcome:
-        job = request.job
+        assert request.job.baseline
         if not self._prepared:
             if not self._has_run:  # or each fork would import and compile what a run needs
                 self._run_plainly(request._replace(schedule=()))
                 self._clear()
-            self._prepared = self._start(job, _parse(job, ()), takes_faults=True)
-            self._prepared.advance(job.baseline_origin)
+            gc.collect()  # which closes the files of earlier runs
+            files = _list_open_files()
+            self._prepared = self._start_recorded(request.job, ())
+            self._prepared[0].advance(request.job.baseline.origin)
+            if set(threading.enumerate()) - self._threads:
+                return Outcome(fork_hazard="your code starts a thread")
+            if _list_open_files() - files:
+                return Outcome(fork_hazard="your code keeps a file open")
             gc.freeze()  # a child's garbage collector would copy every page that it visits
-        session = self._prepared
+        session, recorder = self._prepared
         reading, writing = os.pipe()
         if not (child := os.fork()):
             try:
                 end_with_parent()
-                outcome = _attempt(lambda: self._continue(request, session))
+                outcome = _attempt(lambda: self._continue(request, session, recorder))
                 with open(writing, "wb") as pipe:
                     pickle.dump(outcome, pipe)
-            finally:
                 os._exit(0)
+            finally:
+                os._exit(1)
         os.close(writing)
         with open(reading, "rb") as answer:
             pickled = answer.read()
         code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
-        answered: Outcome = pickle.loads(pickled) if pickled else tell_crash(code)
+        answered: Outcome = pickle.loads(pickled) if pickled and not code else tell_crash(code)
         return answered
 
-    def _continue(self, request: Request, session: Session) -> Outcome:
+    def _continue(self, request: Request, session: Session, recorder: Recorder) -> Outcome:
+        assert request.job.baseline
+        origin = request.job.baseline.origin
         controls = Controls(session.run, session.cast.scenario, {})
+        recorder.begin(request.schedule)
 
         def steps() -> None:
             for fault in request.schedule:
-                if not session.run.advance(request.job.baseline_origin + max(fault.at - TICK, 0)):
+                if not session.run.advance(origin + max(fault.at - TICK, 0)):
                     return
                 _inject(controls, fault)
             session.run.advance(None)
 
         session.drive(steps)
-        session.write()  # and not close: this process ends anyway
-        return self._judge(request.job, session)
+        session.write()  # and not close: a fork ends anyway
+        return self._judge(request.job, session, recorder)
 
     def _read(self, job: Job) -> Tables:
         return Tables(self._folder, [Point(1, {}, "0001", job.scenario_yaml)])
 
-    def _judge(self, job: Job, session: Session) -> Outcome:
+    def _judge(self, job: Job, session: Session, recorder: Recorder | None) -> Outcome:
         self._has_run = True
         violations = [judging.of_check(session.violation)] if session.violation else []
         tables = self._read(job)
         if job.requirement:
             violations += judging.of_requirement(tables, job.requirement)
         measure = judging.measure(tables, job.quantity) if job.quantity else None
-        return Outcome(tuple(violations), measure, judging.digest(self._folder, session.disks))
+        outcome = Outcome(tuple(violations), measure, judging.digest(self._folder, session.disks))
+        return replace(outcome, recording=recorder.finish()) if recorder else outcome
 
 
 def tell_crash(code: int, said: str = "") -> Outcome:
@@ -158,7 +201,7 @@ def tell_crash(code: int, said: str = "") -> Outcome:
     @param code as `subprocess` has it @param said its last line on standard error
     """
     reason = how_ended(code) + (f" ({said})" if said else "")
-    return Outcome((Violation(CRASHED, f"{CRASHED}: {reason}"),))
+    return Outcome(error=Violation(CRASHED, f"{CRASHED}: {reason}"))
 
 
 def _attempt(simulate: Callable[[], Outcome]) -> Outcome:
@@ -167,11 +210,19 @@ def _attempt(simulate: Callable[[], Outcome]) -> Outcome:
     except _core.ScenarioError as error:
         return Outcome(refusal=str(error))
     except (Exception, SystemExit) as error:
-        return Outcome((judging.of_error(error),))
+        return judging.of_error(error)
 
 
-def _parse(job: Job, schedule: Schedule) -> _core.Scenario:
-    faults = [*json.loads(job.own_faults), *(fault.to_dict() for fault in schedule)]
+def _list_open_files() -> set[str]:
+    """Return the descriptors of this process, with the one that lists them."""
+    return set(os.listdir("/dev/fd"))
+
+
+def _parse(job: Job, schedule: Schedule, advance: float = 0.0) -> _core.Scenario:
+    """Return the scenario with further faults. @param advance [s] by which they begin earlier"""
+    faults = json.loads(job.own_faults)
+    for fault in schedule:
+        faults.append({**fault.to_dict(), "at": f"{max(fault.at - advance, 0):.9f}s"})
     listed = f"faults: {json_text(faults)}\n" if faults else ""
     return _core.Scenario.parse(job.scenario_yaml + listed, "explore")
 

@@ -18,6 +18,7 @@ from .._base.text import shortened
 TABLE = "checks"
 MOST_LETTERS = 1000  # of a violation
 WITHOUT_REASON = "the check failed"
+IN_CHECK = "in the scenario's check"  # the note on an exception that it raises
 
 
 def find_violation(check: Callable[[Any], Any], result: Any) -> str:
@@ -36,7 +37,7 @@ def find_violation(check: Callable[[Any], Any], result: Any) -> str:
     except AssertionError as error:
         verdict = str(error).strip() or False
     except Exception as error:
-        blame(error, "in the scenario's check")
+        blame(error, IN_CHECK)
         raise
     if isinstance(verdict, str):
         printable = "".join(letter if letter.isprintable() else " " for letter in verdict)

@@ -372,6 +372,8 @@ def _guarded(node: Participant, function: Callable[..., Any]) -> Callable[..., A
 
     def call(*arguments: Any) -> Any:
         try:
+            if node._stage.make_step:
+                return node._stage.make_step(node, function, *arguments)
             return function(*arguments)
         except BaseException as error:
             node._fail(error)

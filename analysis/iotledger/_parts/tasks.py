@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import sys
-from functools import cached_property, lru_cache
+from functools import cached_property, lru_cache, partial
 from typing import (
     TYPE_CHECKING,
     Any,
@@ -141,6 +141,18 @@ class Task(Future[T]):
             self._owner._rest()
 
 
+class SteppedCoroutine:
+    """Stands for a task's coroutine, and leaves each of its steps to `Stage.make_step`."""
+
+    def __init__(self, coroutine: Coroutine[Any, Any, Any], make_step: Callable[..., Any]):
+        """@param make_step calls a function with its values"""
+        self._coroutine = coroutine
+        self.send = partial(make_step, coroutine.send)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._coroutine, name)
+
+
 class Processor(Protocol):
     """What a participant computes on."""
 
@@ -159,6 +171,8 @@ class Stage:
         )
         self.seeds = (seed, number)
         self.busy: dict[Participant, None] = {}  # that have tasks
+        # If set, it makes each step of a plug-in. It gets the participant, a function and values.
+        self.make_step: Callable[..., Any] | None = None
 
     def fail(self, error: BaseException, place: str) -> None:
         """Ends the run with an exception of the user's code. @param place such as meter7"""
@@ -264,6 +278,9 @@ class Participant:
                 f"expected a coroutine (the result of calling an 'async def'), got {coroutine!r}"
             )
         self._stage.busy[self] = None
+        if self._stage.make_step:
+            stepped = SteppedCoroutine(coroutine, partial(self._stage.make_step, self))
+            coroutine = cast(Coroutine[Any, Any, T], stepped)
         return Task(self, coroutine)
 
     def _perform(

@@ -1,0 +1,189 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Listens to a run, and makes its `Recording`.
+
+A run with added faults is followed only for a while after each new kind of event, such as the start
+or end of a fault or a reconnection. So the cost of listening does not grow with the run's traffic.
+"""
+
+from __future__ import annotations
+
+import bisect
+import contextlib
+import math
+from collections import Counter, defaultdict
+from dataclasses import dataclass
+from functools import partial
+from random import Random
+from typing import Any, Hashable
+
+from .. import _core
+from .._parts import listeners
+from .._parts.tasks import Participant, Stage
+from .baseline import Baseline
+from .probe import Probe
+from .recording import Behavior, Moment, Recording
+from .schedules import TICK, Schedule
+
+# The trace sources that fire when a message or transaction is sent, acknowledged or committed.
+# Each has the field, if any, whose values are different behaviors.
+TRAFFIC_SOURCES = {
+    "DeviceNode.Published": "outcome",
+    "FabricClient.TransactionEnded": "code",
+    "FabricOrderer.BlockAgreed": "",
+    "FabricOrderer.BlockCut": "",
+    "FabricPeer.BlockCommitted": "",
+    "FabricPeer.Endorsed": "",
+    "MqttBroker.Delivered": "",
+    "MqttBroker.Dropped": "",
+    "MqttBroker.Received": "",
+    "MqttClient.Received": "",
+    "MtpSender.Started": "",
+    "MtpSender.Verified": "outcome",
+    "QueueBroker.Appended": "",
+    "QueueBroker.Committed": "",
+    "StreamServer.Published": "",
+}
+STARTUP_SOURCES = ("MqttBroker.Connected", "MqttBroker.Subscribed")
+EVENTS = "EventLog.Added"
+FOLLOWED_NODES = 4  # of each role, whose programs are followed in addition to those with a fault
+
+
+@dataclass(frozen=True)
+class Effort:
+    """How closely a run is followed."""
+
+    events: int  # of each trace source, after each new kind of event
+    steps: int  # of each program, likewise
+    moments: int  # that are kept of each behavior, after each start and end of a fault
+
+
+WHOLE_RUN = Effort(events=2**62, steps=10_000, moments=1000)
+AFTER_CHANGES = Effort(events=100, steps=100, moments=3)
+
+
+@dataclass
+class OpenMoment:
+    """A moment whose gap is known only when the next one comes."""
+
+    time: float
+    nodes: tuple[str, ...]
+    gap: float = math.inf
+
+
+class Recorder:
+    """Make it before the run starts; then call `listen`, `begin`, and at last `finish`."""
+
+    def __init__(self, stage: Stage, baseline: Baseline):
+        self._stage = stage
+        self._baseline = baseline
+        self._changes: list[float] = []  # the starts and ends of the added faults, in order
+        self._effort = AFTER_CHANGES
+        self._followed: list[str] = []
+        self._quotas: list[_core.CallQuota] = []
+        self._probe = Probe(self._take_step)
+        self._random = Random(0)
+        self._samples: dict[tuple[Behavior, int], list[OpenMoment]] = defaultdict(list)
+        self._counts: Counter[tuple[Behavior, int]] = Counter()
+        self._latest: dict[str, list[OpenMoment]] = {}  # those of each node's latest instant
+        self._talkers: set[str] = set()
+        self._startups: dict[tuple[str, str], float] = {}
+        self._nodes_by_client: dict[str, str] = {}
+        stage.make_step = self._probe.make_step
+
+    def listen(self) -> None:
+        """Connect to the trace sources of the run, which has started."""
+        listeners.listen(self._stage, EVENTS, self._take_event, "*")
+        with contextlib.suppress(ValueError):  # no node has it
+            listeners.listen(self._stage, "MqttClient.Connected", self._take_client, "*")
+        for source in (*TRAFFIC_SOURCES, *STARTUP_SOURCES):
+            quota = _core.CallQuota()
+            with contextlib.suppress(ValueError):
+                listeners.listen(self._stage, source, partial(self._take_trace, source), "*", quota)
+                self._quotas.append(quota)
+        of_role: Counter[str] = Counter()
+        for node, role in self._baseline.roles.items():
+            of_role[role] += 1
+            if of_role[role] <= FOLLOWED_NODES:
+                self._followed.append(node)
+
+    def begin(self, schedule: Schedule) -> None:
+        """Record from the first of some added faults on."""
+        self._changes = sorted(time for fault in schedule for time in (fault.at, fault.end))
+        self._followed += [fault.node for fault in schedule]
+
+    def begin_whole_run(self) -> None:
+        """Record all of a run without added faults."""
+        self._effort = WHOLE_RUN
+        self._renew_quotas()
+
+    def finish(self) -> Recording:
+        """Return what was recorded."""
+        moments: dict[Behavior, list[Moment]] = {}
+        for (behavior, _), sample in self._samples.items():
+            closed = [Moment(moment.time, moment.gap, moment.nodes) for moment in sample]
+            moments.setdefault(behavior, []).extend(sorted(closed))
+        timers = list(self._probe.timers.values())
+        return Recording(moments, timers, frozenset(self._talkers), sorted(self._startups.values()))
+
+    def _renew_quotas(self) -> None:
+        self._probe.quotas = dict.fromkeys(self._followed, self._effort.steps)
+        for quota in self._quotas:
+            quota.calls = self._effort.events
+
+    def _take_client(self, trace: Any) -> None:
+        self._nodes_by_client[trace.client] = trace.node
+
+    def _take_event(self, trace: Any) -> None:
+        if trace.event != "log" and self._add(EVENTS, frozenset([trace.event]), trace.node):
+            self._renew_quotas()
+
+    def _take_trace(self, source: str, trace: Any) -> None:
+        client = getattr(trace, "client", "")
+        nodes = (trace.node, self._nodes_by_client.get(client, client))
+        time = trace.time - self._baseline.origin
+        if source in TRAFFIC_SOURCES and time > 0:
+            self._talkers.update(nodes)
+        elif source in STARTUP_SOURCES and self._effort is WHOLE_RUN:
+            self._startups.setdefault((source, client), time)
+        feature = getattr(trace, TRAFFIC_SOURCES.get(source, ""), "")
+        self._add(source, frozenset([feature]), *nodes)
+
+    def _take_step(self, participant: Participant, features: frozenset[Hashable]) -> None:
+        self._add(participant._kind, features, participant.name)
+
+    def _add(self, source: str, features: frozenset[Hashable], *names: str) -> bool:
+        """Add the present moment.
+
+        @return whether it is the first of its kind since a fault last began or ended
+        """
+        roles = self._baseline.roles
+        nodes = tuple(name for name in names if name in roles)
+        time = self._stage.run.now() - self._baseline.origin
+        changes = bisect.bisect(self._changes, time + 2 * TICK)
+        if not changes and self._effort is not WHOLE_RUN:
+            return False
+        behavior = Behavior(tuple(roles[node] for node in nodes), source, features)
+        moment = OpenMoment(time, nodes)
+        self._close_gaps(moment)
+        key = (behavior, changes)
+        self._counts[key] += 1
+        sample = self._samples[key]
+        if len(sample) < self._effort.moments:
+            sample.append(moment)
+        elif self._effort is WHOLE_RUN:  # which has a random sample, and others the first ones
+            place = self._random.randrange(self._counts[key])
+            if place < len(sample):
+                sample[place] = moment
+        return self._counts[key] == 1
+
+    def _close_gaps(self, moment: OpenMoment) -> None:
+        if not moment.nodes:
+            return
+        latest = self._latest.setdefault(moment.nodes[-1], [])
+        if latest and latest[0].time < moment.time:
+            for earlier in latest:
+                earlier.gap = moment.time - earlier.time
+            latest.clear()
+        latest.append(moment)
