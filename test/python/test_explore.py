@@ -199,6 +199,7 @@ def test_an_interruption_keeps_what_was_found(designs):
         printed = process.communicate()[0]
 
     assert process.returncode == 1 and printed.startswith("No: never stored")
+    assert "the search was interrupted" in printed
     assert not il.run("results/logger-explore/never-stored.yaml").answer.is_met
 
 
@@ -249,6 +250,9 @@ def test_a_frequent_cause_hides_no_other_and_no_saved_file_is_replaced(designs):
 
     assert {failure["faults"][0]["node"] for failure in failures} == {"broker", "logger1"}
     assert search()[0]["file"] != str(edited) and edited.read_text().endswith("seed: 7\n")
+    assert (
+        "1 scenario of earlier searches" in Path("results/logger-explore/report.html").read_text()
+    )
 
 
 def test_a_fault_precedes_the_other_events_of_its_instant_as_in_a_scenario():
@@ -275,7 +279,9 @@ def test_faults_end_before_the_shortest_load_does():
         await node.sleep(1)
 
     devices = {"duration": "9s", "idle": {"program": idle}}
-    exploration = il.explore({**TRAFFIC, "devices": devices, "require": "cpu < 100%"}, 1)
+    limits = {"between": ["2s", "2s"], "shortest": "4s", "longest": "8s"}
+    scenario = {**TRAFFIC, "devices": devices, "require": "cpu < 100%", "explore": limits}
+    exploration = il.explore(scenario, 1)
 
     assert exploration.coverage.last_end == 6
 

@@ -21,6 +21,7 @@ import pytest
 import iotledger as il
 from iotledger import cli
 from iotledger._explore import judging
+from iotledger._explore.runner import Runner
 from test_explore import ROOT, TRAFFIC, designs  # noqa: F401
 
 FIXED = "devices.service.parameters.fixed=true"
@@ -102,7 +103,7 @@ def test_an_exception_in_the_check_is_an_error_with_a_scenario_that_shows_it(wri
     code = """
         async def lamp(node):
             node.disk["restarts"] = node.restarts
-            await node.sleep(30 - node.now)
+            await node.sleep(60)
 
         def check(result):
             assert {0: True}[result.disks["lamp1"]["restarts"]]
@@ -219,7 +220,7 @@ def test_a_failure_that_happens_once_is_no_verdict(write_design, capsys, call, m
 
         async def idle(node):
             node.disk["id"] = str(uuid.uuid4())
-            await node.sleep(20 - node.now)
+            await node.sleep(30)
 
         def check(result):
             with open("calls", "a") as calls:
@@ -257,3 +258,87 @@ def test_a_finding_is_on_disk_even_if_the_search_is_killed(designs):  # noqa: F8
         process.kill()
 
     assert process.returncode == -signal.SIGKILL and not il.run(saved).answer.is_met
+
+
+GLITCH = """
+    import os, threading
+    {thread}
+
+    async def lamp(node):
+        node.disk["restarts"] = node.restarts
+        await node.sleep(60)
+
+    def check(result):
+        if result.disks["lamp1"]["restarts"]:
+            with open("calls", "a") as calls:
+                calls.write(".")
+            return os.path.getsize("calls") > 2
+"""
+LAMP = {"duration": "60s", "lamp": {"program": "design:lamp"}}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("thread", ["", "threading.Timer(9, int).start()"])
+def test_a_failure_that_later_plain_runs_refute_is_withdrawn(write_design, capsys, thread):
+    write_design(GLITCH.format(thread=thread), devices=LAMP)
+
+    exit_code, found = search(capsys, "--schedules", "1")
+
+    assert (exit_code, found["failures"]) == (2, [])
+    assert "did not happen again" in found["errors"][0]["text"]
+    assert not list(Path("results/design-explore").glob("*.yaml"))
+
+
+@pytest.mark.long
+def test_an_interrupted_replay_refutes_nothing(write_design, capsys, monkeypatch):
+    def interrupt(runner, file):
+        raise KeyboardInterrupt
+
+    write_design(GLITCH.format(thread=""), devices=LAMP)
+    monkeypatch.setattr(Runner, "replay", interrupt)
+
+    exit_code, found = search(capsys, "--schedules", "1")
+
+    assert (exit_code, found["interrupted"], found["errors"]) == (1, True, [])
+    assert found["notes"][0].startswith("1 kind of failure had no replay")
+
+
+@pytest.mark.long
+def test_without_forks_an_import_in_a_branch_does_not_make_workers_matter(write_design):
+    code = """
+        import tempfile
+        FILE = tempfile.TemporaryFile()
+
+        async def lamp(node):
+            if node.restarts:
+                import mailbox, xml.dom.minidom
+                await node.receive("7s")
+            await node.sleep(60)
+
+        def check(result):
+            return None
+    """
+    write_design(code, devices=LAMP)
+
+    assert il.explore("design.yaml", 14, jobs=1) == il.explore("design.yaml", 14, jobs=3)
+
+
+@pytest.mark.long
+def test_a_failure_that_earlier_runs_have_left_in_a_file_is_not_the_designs(write_design, capsys):
+    code = """
+        import os
+
+        async def lamp(node):
+            with open("boots", "a") as boots:
+                boots.write("." * node.restarts)
+            await node.sleep(60)
+
+        def check(result):
+            return os.path.getsize("boots") < 10
+    """
+    write_design(code, devices=LAMP, explore={"faults": 1, "types": "crash"})
+
+    exit_code, found = search(capsys, "--schedules", "12")
+
+    assert (exit_code, found["failures"]) == (2, [])
+    assert "without faults too" in found["errors"][0]["text"]

@@ -218,3 +218,17 @@ def test_the_report_leads_with_the_simplest_failure_and_has_a_section_for_each(
     for number, failure in enumerate(found["failures"], 1):
         section = page.partition(f"<h2>{number}. never stored: ")[2].partition("</p>")[0]
         assert failure["text"] in section and failure["file"] in section
+
+
+@pytest.mark.long
+def test_long_faults_that_are_asked_for_start_at_many_times():
+    limits = {"shortest": "17s", "faults": 1, "between": ["0s", "3s"]}
+    scenario = {**TRAFFIC, "check": lambda result: None, "explore": limits}
+    exploration = il.explore(scenario, 8)
+
+    starts = sorted(fault.at for (fault,) in exploration.schedules)
+    assert len(set(starts)) > 4
+    assert (exploration.coverage.first_start, exploration.coverage.last_start) == (
+        starts[0],
+        starts[-1],
+    )

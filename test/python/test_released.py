@@ -222,7 +222,7 @@ def test_a_stored_failure_replays_and_explore_goes_on_in_its_folder(stored, monk
     (failure,) = then["failures"]
 
     assert il.run(failure["file"]).answer.violations == {1: failure["text"]}
-    assert cli.main(["explore", "billing.yaml", "--schedules", "6", "--out", "explore"]) == 1
+    assert cli.main(["explore", "billing.yaml", "--out", "explore"]) == 1
 
     today = json.loads(summary.read_text())
     assert "format" not in then and today["format"] == 1 and fields_in(then) <= fields_in(today)

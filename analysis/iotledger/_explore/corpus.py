@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Hashable, Iterable, NamedTuple, Sequence
 
-from .recording import Behavior, Moment, Recording, Timer
+from .recording import Behavior, Moment, Recording, keep_longest
 from .schedules import TICK, Schedule, replace_fault
 from .space import Space
 
@@ -51,13 +51,12 @@ class Corpus:
     def __init__(self, space: Space, recording: Recording):
         """@param recording of the run without added faults"""
         self.idle = space.idle  # the nodes that have carried no traffic in any run
+        self.timers = recording.timers  # of the programs
         self._space = space
-        self._timers: dict[str, Timer] = {}  # of the programs: the longest of each name
         self._features: dict[tuple[Hashable, ...], set[Hashable]] = defaultdict(set)
         self._usual: list[Target] = []  # of the run without added faults
         self._new: list[Target] = []
         self._tries_by_base: Counter[Schedule] = Counter()
-        self.add_timers(recording.timers)
         for behavior, moments in recording.moments.items():
             openings = self._list_openings((), moments)
             if self._take_features(behavior) and openings:
@@ -65,7 +64,7 @@ class Corpus:
 
     def add(self, schedule: Schedule, recording: Recording) -> None:
         """Take the recording of a run with added faults."""
-        self.add_timers(recording.timers)
+        self.timers = keep_longest([*self.timers, *recording.timers])
         self.idle -= recording.talkers
         for behavior, moments in recording.moments.items():
             if not (openings := self._list_openings(schedule, moments)):
@@ -75,16 +74,6 @@ class Corpus:
             for target in self._new:
                 if behavior.includes(target.behavior):
                     target.add(openings)
-
-    def add_timers(self, timers: Iterable[Timer]) -> None:
-        """Take the timers of a run's programs."""
-        for timer in timers:
-            if timer.duration > self._timers.get(timer.name, Timer("", 0.0)).duration:
-                self._timers[timer.name] = timer
-
-    def list_timers(self) -> list[Timer]:
-        """Return the timers of the scenario and of its programs."""
-        return [*self._space.timers, *self._timers.values()]
 
     def choose(self, random: Random) -> tuple[Target, Opening] | None:
         """Return where to try a fault; None if no run has had a moment for one.
@@ -106,7 +95,7 @@ class Corpus:
         """Return a moment of a behavior that needs a fault.
 
         A short base comes first, and then one that has been used little. It loses a fault, if
-        possible of another node, if it leaves no room; and every other time if no shorter one is
+        possible of another node, if it leaves no room; and half of the time if no shorter one is
         known. The moment stays if the behavior does not need that fault.
         """
         target = _choose_target(random, self._new)

@@ -14,9 +14,8 @@ from .corpus import Corpus
 from .schedules import Fault, Schedule
 from .space import Space
 
-# How often each type is drawn. Half are crashes, since only a restart runs a program's recovery
-# code. The rare types mostly act like one of the other two.
-TYPE_WEIGHTS = {"crash": 8, "link-down": 4, "freeze": 1, "stop": 1, "partition": 1, "degrade": 1}
+# How often each type is drawn. The rare ones mostly act like one of the first two.
+TYPE_WEIGHTS = {"crash": 7, "link-down": 5, "freeze": 1, "stop": 1, "partition": 1, "degrade": 1}
 ENDING_TYPES = ("crash", "stop")  # which have an effect however short they are
 SUSPECT_SHARE = 0.85  # of the faults: they hit a node that takes part in what is going on
 LOSSES = (0.1, 0.3, 0.6)
@@ -70,7 +69,7 @@ class FaultSource:
         space = self._space
         timers = {
             timer.duration
-            for timer in self._corpus.list_timers()
+            for timer in (*space.timers, *self._corpus.timers)
             if timer.duration > space.shortest and space.can_outlast(timer)
         }
         if timers and random.random() < 0.5:

@@ -91,7 +91,7 @@ class Coverage(NamedTuple):
     longest: float
     effective_schedules: int | None
     """Those that changed any operation, record or ledger state of the run without them; None if two
-    runs without them differ."""
+    runs without them differ, or after an error."""
     examined_faults: int
     """The faults of the first schedules, each of which was left out once after a pass."""
     effective_faults: int
@@ -191,11 +191,10 @@ class Exploration:
             nodes = listed(tried.nodes)
             if len(tried.nodes) > MOST_NODES:
                 nodes = f"{len(tried.nodes):,} nodes"
-            first = f"{write_seconds(tried.first_start)} s"
-            last = f"{write_seconds(tried.last_start)} s"
-            end = f"{write_seconds(tried.last_end)} s"
-            shortest = f"{write_seconds(tried.shortest)} s"
-            longest = f"{write_seconds(tried.longest)} s"
+            first, last, end = map(
+                _tell_time, (tried.first_start, tried.last_start, tried.last_end)
+            )
+            shortest, longest = _tell_time(tried.shortest), _tell_time(tried.longest)
             lasting = shortest if shortest == longest else f"{shortest} to {longest}"
             said.append(
                 (
@@ -251,6 +250,10 @@ class Exploration:
             [line for label, text in self.tell_coverage() for line in wrap(text, f"{label}:", 9)]
         )
         return "\n\n".join("\n".join(lines) for lines in paragraphs if lines)
+
+
+def _tell_time(time: float) -> str:
+    return f"{write_seconds(round(time, 3))} s"
 
 
 def tell_command(file: Path) -> str:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Turns tried schedules into findings: it confirms and saves them at once, and shrinks them later.
 
-A failure counts only if a plain run of its saved scenario, in a new process, shows it again.
+A failure counts only if a plain run of its saved scenario, in a new process, shows it again,
+and a run without added faults still does not.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ from .space import PLAIN_TYPES, Space
 MOST_KINDS = 10  # of failures that are shrunk and saved, and of errors
 MOST_CAUSES = 3  # of one kind
 MOST_EXAMPLES = 5  # of one kind that are tried as a scenario, until one fails there too
+NOT_AGAIN = "did not happen again in a plain run"
 TOLERANCE = 0.01  # by which a simpler schedule may be less bad than the worst
 
 
@@ -65,8 +67,16 @@ class Findings:
         self._replays: Counter[str] = Counter()  # by label
         self._causes: dict[str, list[Finding]] = {}  # the confirmed failures, by label
         self._shrunk: set[str] = set()  # their labels
+        self._refuted: dict[str, Finding] = {}  # the failures that a replay has not shown, by label
         self._errors: dict[str, Finding] = {}  # by label
         self._worst: Finding | None = None
+
+    def restart(self) -> None:
+        """Forget the schedules, but not the failures that plain runs have confirmed."""
+        self.tried.clear()
+        self._places.clear()
+        self._replays.clear()
+        self._errors.clear()
 
     def add(self, trial: Trial) -> None:
         """Take the next schedule. If it is the first with a failure or an error, save it."""
@@ -81,18 +91,24 @@ class Findings:
             has_room = len(self._causes) < MOST_KINDS and len(self._replays) < 2 * MOST_KINDS
             if has_room and label not in self._causes and self._replays[label] < MOST_EXAMPLES:
                 self._replays[label] += 1
-                if finding := self._confirm(Lead(label, trial, [place])):
-                    self._causes[label] = [finding]
+                self._add_failure(Lead(label, trial, [place]))
 
     def shrink(self, space: Space) -> Iterator[float]:
         """Shrink the worst schedule and each failure. Yields the share that is done."""
         if lead := self._find_worst():
             yield 0.0
             self._shrink(lead, space)
-            self._worst = self._confirm(lead)
-        for done, label in enumerate(self._causes):
-            yield done / len(self._causes)
+            worst = self._confirm(lead)
+            if not worst.replays and self._runner.takes_shortcuts:
+                self._saver.discard(worst.file)
+                raise ShortcutError
+            self._worst = worst
+        labels = list(self._causes)
+        for done, label in enumerate(labels):
+            yield done / len(labels)
             self._shrink_causes(label, space)
+            if label not in self._shrunk:
+                self._reconsider(label)
 
     def list_failures(self) -> list[Finding]:
         """Return the confirmed failures, the simplest first."""
@@ -101,19 +117,14 @@ class Findings:
             if label in self._shrunk:
                 failures += causes
             else:
-                failures.append(replace(causes[0], count=len(self._places[label])))
+                count = max(len(self._places.get(label, ())), 1)
+                failures.append(replace(causes[0], count=count))
         return sorted(failures, key=_measure_complexity)
 
     def list_errors(self) -> list[Finding]:
         """Return the errors, and the failures that no plain run has shown again."""
-        errors = list(self._errors.values())
-        for label in self._replays:
-            if label not in self._causes:
-                lead = Lead(label, self.tried[self._places[label][0]], self._places[label])
-                finding = self._describe(lead)
-                text = f"'{finding.text}' did not happen again in a plain run"
-                errors.append(replace(finding, text=text, replays=False))
-        return errors[:MOST_KINDS]
+        refuted = [error for label, error in self._refuted.items() if label not in self._causes]
+        return [*self._errors.values(), *refuted][:MOST_KINDS]
 
     def get_worst(self) -> Finding | None:
         """Return the worst schedule, if it is worse than none. Save it, if `shrink` has not."""
@@ -126,7 +137,7 @@ class Findings:
 
     def count_hidden_kinds(self) -> int:
         """Return how many kinds of failure were neither confirmed nor refuted."""
-        return len(self._places) - len(self._replays)
+        return len(self._places.keys() - self._causes.keys() - self._refuted.keys())
 
     def _add_error(self, error: Violation, place: int) -> None:
         if known := self._errors.get(error.label):
@@ -144,21 +155,45 @@ class Findings:
                 error.label, error.text, schedule, place + 1, 1, scenario, file, replays=replays
             )
 
-    def _confirm(self, lead: Lead, superseded: Path | None = None) -> Finding | None:
-        """Save a lead if a plain run of its file shows it again; the worst schedule in any case."""
+    def _add_failure(self, lead: Lead) -> None:
+        finding = self._confirm(lead)
+        if not finding.replays and self._runner.takes_shortcuts:
+            raise ShortcutError
+        if not finding.replays:
+            self._refute(finding, NOT_AGAIN)
+        elif self._runner.run_without_faults().find(lead.label):
+            self._refute(finding, "now happens without faults too, so runs depend on earlier ones")
+        else:
+            self._causes[lead.label] = [finding]
+
+    def _refute(self, finding: Finding, reason: str) -> None:
+        """Turn a failure into an error of the search."""
+        self._saver.discard(finding.file)
+        text = f"'{finding.text}' {reason}"
+        error = replace(finding, text=text, file=None, replays=False, timeline=None)
+        self._refuted.setdefault(finding.label, error)
+
+    def _confirm(self, lead: Lead, superseded: Path | None = None) -> Finding:
+        """Replay a lead, and save it if that shows the same. The worst is saved in any case."""
         finding = self._describe(lead)
         with self._saver.draft(self._name(lead), finding.text, finding.faults) as draft:
             outcome = self._runner.replay(draft)
-            replays = lead.holds(outcome)
-            if outcome.error:
-                error = replace(finding, label=outcome.error.label, text=outcome.error.text)
-                self._errors.setdefault(error.label, replace(error, value=None, count=1))
-            elif not replays and self._runner.takes_shortcuts:
-                raise ShortcutError
-            if not replays and not lead.worst:
-                return None
-            file = self._saver.keep(draft, self._name(lead), superseded)
-        return replace(finding, file=file, replays=replays, timeline=outcome.timeline)
+            finding = replace(finding, replays=lead.holds(outcome), timeline=outcome.timeline)
+            if error := outcome.error:
+                failed = replace(finding, label=error.label, text=error.text, count=1, value=None)
+                self._errors.setdefault(error.label, failed)
+            if finding.replays or lead.worst:
+                return replace(finding, file=self._saver.keep(draft, self._name(lead), superseded))
+        return finding
+
+    def _reconsider(self, label: str) -> None:
+        """Withdraw a failure that could not be shrunk, unless its saved scenario still shows it."""
+        (finding,) = self._causes[label]
+        assert finding.file
+        outcome = self._runner.replay(finding.file)
+        if not outcome.find(label) and not outcome.error:
+            del self._causes[label]
+            self._refute(finding, NOT_AGAIN)
 
     def _name(self, lead: Lead) -> str:
         return f"worst {self._quantity}" if lead.worst else lead.label
@@ -192,20 +227,21 @@ class Findings:
             return {space.roles.get(fault.node, fault.node) for fault in schedule}
 
         causes = self._causes[label]
-        places = self._places[label]
+        places = self._places.get(label, [])
         for cause in range(MOST_CAUSES):
+            if not places:
+                return
             lead = Lead(label, self.tried[places[0]], places)
             self._shrink(lead, space)
             needed = list_roles(lead.trial.schedule)
             others = [at for at in places if not needed <= list_roles(self.tried[at].schedule)]
             lead.places = sorted(set(places) - set(others))
             finding = self._confirm(lead, None if cause else causes[0].file)
-            if not finding:
+            if not finding.replays:
                 return
             causes[cause:] = [finding]
             self._shrunk.add(label)
-            if not (places := others):
-                return
+            places = others
 
     def _shrink(self, lead: Lead, space: Space) -> None:
         """Give a lead ever simpler schedules."""

@@ -59,7 +59,7 @@ class Guide:
     def _hit(self, random: Random, target: Target, opening: Opening) -> Fault:
         """Return a fault just after a moment, just before it, or on the way to the next one.
 
-        Every other fault at a program's step crashes that program, beginning with the first. That
+        Every second fault at a program's step crashes that program, beginning with the first. That
         leaves its disk as the step has written it.
         """
         base, moment = opening

@@ -24,7 +24,7 @@ from .._parts.tasks import Participant
 from .._parts.values import seconds
 from .._parts.waiting import Queue
 from .._store.modules import LIBRARIES
-from .recording import Timer
+from .recording import Timer, keep_longest
 
 # The methods that start a timer, and their argument that says for how long.
 TIMER_ARGUMENTS = {
@@ -38,7 +38,7 @@ TIMER_ARGUMENTS = {
 }
 MANY = 3  # greater counts, such as of a branch or of tasks, are not told apart
 MOST_DISK_KEYS = 8  # the first ones of a device, whose flags and counters are part of its state
-MOST_CALLBACKS = 1000  # in one step, after which a long computation runs at its full speed
+MOST_LINES = 1000  # of the user's in one step, after which a long computation runs at full speed
 
 Line = tuple[str, int]  # a file, and a line's number
 StepListener = Callable[[Participant, frozenset[Hashable]], None]
@@ -53,11 +53,10 @@ class Step:
         self.has_race = False  # whether it calls `first`, which makes a sleep a timeout
         self._first: Line | None = None
         self._latest: Line | None = None
-        self._callbacks = 0
+        self._lines = 0
 
     def enter(self, frame: FrameType, event: str, argument: Any) -> Any:
         """Take note of a call, as `sys.settrace` asks. @return what follows its lines, if any"""
-        self._count_callback()
         code = frame.f_code
         if _is_followed(code.co_filename):
             self._take_line(frame, event, argument)
@@ -69,8 +68,10 @@ class Step:
         return None
 
     def _take_line(self, frame: FrameType, event: str, argument: Any) -> Any:
-        self._count_callback()
         if event in ("call", "line"):
+            self._lines += 1
+            if self._lines == MOST_LINES:
+                sys.settrace(None)
             line = (frame.f_code.co_filename, frame.f_lineno)
             self._first = self._first or line
             self.branches[self._first, self._latest, line] += 1
@@ -88,11 +89,6 @@ class Step:
         with contextlib.suppress(TypeError, ValueError):  # the method itself refuses it
             self.timers.append(Timer(f"the {what} in {place}", seconds(duration), is_timeout))
 
-    def _count_callback(self) -> None:
-        self._callbacks += 1
-        if self._callbacks == MOST_CALLBACKS:
-            sys.settrace(None)
-
 
 class Probe:
     """Makes the steps of a run's plug-ins, as `Stage.make_step`, and follows some of them."""
@@ -100,7 +96,7 @@ class Probe:
     def __init__(self, listener: StepListener):
         """@param listener gets the features of each step that was followed"""
         self.quotas: dict[str, int] = {}  # how many more steps are followed, by node
-        self.timers: dict[str, Timer] = {}  # the longest of each line, by name
+        self.timers: list[Timer] = []  # the longest of each line
         self._listener = listener
         self._restarts: dict[str, int] = {}  # of each device, at its latest step
 
@@ -122,10 +118,9 @@ class Probe:
             sys.settrace(outer)
 
     def _finish(self, participant: Participant, step: Step) -> None:
-        for timer in step.timers:
-            if timer.duration > self.timers.get(timer.name, Timer("", 0.0)).duration:
-                is_timeout = timer.is_timeout or step.has_race
-                self.timers[timer.name] = timer._replace(is_timeout=is_timeout)
+        if step.has_race:
+            step.timers = [timer._replace(is_timeout=True) for timer in step.timers]
+        self.timers = keep_longest([*self.timers, *step.timers])
         counts: dict[Hashable, int] = {**step.branches, "tasks": len(participant._tasks)}
         if isinstance(participant, Node):
             counts |= self._describe_state(participant)

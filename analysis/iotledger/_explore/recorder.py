@@ -124,7 +124,7 @@ class Recorder:
         for (behavior, _), sample in self._samples.items():
             closed = [Moment(moment.time, moment.gap, moment.nodes) for moment in sample]
             moments.setdefault(behavior, []).extend(sorted(closed))
-        timers = list(self._probe.timers.values())
+        timers = self._probe.timers
         return Recording(moments, timers, frozenset(self._talkers), sorted(self._startups.values()))
 
     def _renew_quotas(self) -> None:

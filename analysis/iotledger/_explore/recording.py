@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import Hashable, NamedTuple
+from typing import Hashable, Iterable, NamedTuple
 
 
 class Behavior(NamedTuple):
@@ -51,3 +51,12 @@ class Recording:
     timers: list[Timer] = field(default_factory=list)  # of the programs
     talkers: frozenset[str] = frozenset()  # the nodes that sent or received a message
     startups: list[float] = field(default_factory=list)  # [s] first connections and subscriptions
+
+
+def keep_longest(timers: Iterable[Timer]) -> list[Timer]:
+    """Return the longest timer of each name: one line of a program may wait ever longer."""
+    longest: dict[str, Timer] = {}
+    for timer in timers:
+        if timer.name not in longest or timer.duration > longest[timer.name].duration:
+            longest[timer.name] = timer
+    return list(longest.values())

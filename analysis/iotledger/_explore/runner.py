@@ -110,7 +110,7 @@ class Runner:
         return replace(second, baseline=first.baseline)
 
     def _confirm_without_faults(self, first: Outcome) -> Outcome:
-        second = self._simulate_afresh(Method.PLAIN)
+        second = self.run_without_faults()
         if second.error or _list_labels(second) == _list_labels(first):
             return second
         return self._tell_unsteady(first, second)
@@ -175,6 +175,10 @@ class Runner:
     def replay(self, file: Path) -> Outcome:
         """Run a saved scenario on this machine, in a new process."""
         return self._simulate_afresh(Method.REPLAY, str(file.absolute()))
+
+    def run_without_faults(self) -> Outcome:
+        """Run the scenario as it is on this machine, in a new process."""
+        return self._simulate_afresh(Method.PLAIN)
 
     def close(self) -> None:
         """End the processes on this machine."""

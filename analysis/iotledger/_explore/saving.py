@@ -37,6 +37,7 @@ class Saver:
         self._folder = folder
         self._keys = yaml_texts(scenario.to_yaml())
         self._made: set[Path] = set()
+        self._earlier = set(folder.glob("[!.]*.yaml"))  # that this search has not found again
 
     def add_faults(self, schedule: Schedule) -> Scenario:
         """Return the scenario with further faults."""
@@ -67,21 +68,31 @@ class Saver:
     def keep(self, draft: Path, label: str, superseded: Path | None = None) -> Path:
         """Give a draft a file name that no other scenario has.
 
-        @param superseded the file of the same finding before it was shrunk; only if this search has
-            made it, it is removed
+        @param superseded the file of the same finding before it was shrunk, which is discarded
         """
-        if superseded and superseded in self._made:
-            self._made.remove(superseded)
-            superseded.unlink(missing_ok=True)
+        self.discard(superseded)
         stem = _make_stem(label)
         path, number = self._folder / f"{stem}.yaml", 1
         while path.exists():
             if path.read_bytes() == draft.read_bytes():
+                self._earlier.discard(path)
                 return path
             number += 1
             path = self._folder / f"{stem}-{number}.yaml"
         self._made.add(draft.rename(path))
         return path
+
+    def count_earlier(self) -> int:
+        """Return how many scenarios in the folder only earlier searches have found."""
+        return sum(
+            path.read_bytes().startswith(MARK.encode()) for path in self._earlier if path.is_file()
+        )
+
+    def discard(self, path: Path | None) -> None:
+        """Remove a scenario, but only if this search has saved it."""
+        if path and path in self._made:
+            self._made.remove(path)
+            path.unlink(missing_ok=True)
 
     def _write_keys(self, schedule: Schedule) -> str:
         whole = self.add_faults(schedule).to_yaml()

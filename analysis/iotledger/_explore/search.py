@@ -20,6 +20,7 @@ from .._base.caller import brief_errors
 from .._base.formats import JSON_FORMAT
 from .._base.heading import read_heading
 from .._base.progress import Steps
+from .._base.text import noun
 from .._results import conditions
 from .._results.verdict import tell_not_simulated
 from .._runs import executors, sweeps
@@ -35,7 +36,7 @@ from .notes import list_notes
 from .requests import Outcome, Trial
 from .runner import Runner, ShortcutError, make_job
 from .saving import Saver
-from .schedules import replace_fault
+from .schedules import DIGITS, replace_fault
 from .space import Space
 from .trials import Budget, Strategy, try_schedules
 
@@ -137,12 +138,7 @@ class Search:
             exploration = Exploration([], errors=[error])
         elif base.baseline:
             space = Space(self._scenario.core, base.baseline, base.recording)
-            saver = Saver(self._scenario, self._source, folder)
-            try:
-                exploration = self._search(space, base, saver)
-            except ShortcutError:
-                self._runner.stop_shortcuts()
-                exploration = self._search(space, base, saver)
+            exploration = self._search(space, base, Saver(self._scenario, self._source, folder))
         return replace(
             exploration,
             without_faults=[violation.text for violation in base.violations],
@@ -152,31 +148,27 @@ class Search:
 
     def _search(self, space: Space, base: Outcome, saver: Saver) -> Exploration:
         findings = Findings(base, self._runner, saver, self._job.quantity)
-        guide = Guide(space, base)
         tried = findings.tried
         effects: list[bool] = []
         is_interrupted = False
         try:
-            self._try_schedules(space, guide, findings)
-            if self._job.quantity and not (base.measure or rank(tried) or findings.list_errors()):
-                raise ValueError(
-                    f"--worst: expected a quantity that the runs have, got '{self._job.quantity}'"
-                )
-            for share in findings.shrink(space):
-                self._show("shrinking", 0.9 + 0.1 * share)
-            has_findings = (
-                findings.get_worst() or findings.list_failures() or findings.list_errors()
-            )
-            if self._runner.is_repeatable and not has_findings:
-                self._show("counting the faults that had an effect", 0.9)
-                effects = self._examine_faults(tried, base)
+            try:
+                effects = self._find(space, base, findings)
+            except ShortcutError:
+                findings.restart()
+                self._runner.stop_shortcuts()
+                effects = self._find(space, base, findings)
         except KeyboardInterrupt:
             is_interrupted = True
-        for _, outcome in tried:  # the guide has not learned from the last ones
-            guide.corpus.add_timers(outcome.recording.timers)
-        notes = list(list_notes(space, self._runner, findings, guide.corpus.list_timers()))
+        notes = list(list_notes(space, self._runner, findings, base))
+        if is_interrupted and (findings.list_failures() or findings.get_worst()):
+            notes.insert(0, "the search was interrupted, so fewer or simpler faults may be enough")
         if options := self._list_not_simulated(tried, saver):
             notes.insert(0, f"The verdict may depend on what is {tell_not_simulated(options)}.")
+        if count := saver.count_earlier():
+            notes.append(
+                f"the folder also has {count} {noun(count, 'scenarios')} of earlier searches"
+            )
         return Exploration(
             findings.list_failures(),
             worst=findings.get_worst(),
@@ -188,7 +180,24 @@ class Search:
             errors=findings.list_errors(),
         )
 
-    def _try_schedules(self, space: Space, guide: Guide, findings: Findings) -> None:
+    def _find(self, space: Space, base: Outcome, findings: Findings) -> list[bool]:
+        """Try schedules and shrink the findings. @return as `_examine_faults`, after a pass"""
+        self._try_schedules(space, base, findings)
+        has_quantity = base.measure or rank(findings.tried)
+        if self._job.quantity and not has_quantity and not findings.list_errors():
+            raise ValueError(
+                f"--worst: expected a quantity that the runs have, got '{self._job.quantity}'"
+            )
+        for share in findings.shrink(space):
+            self._show("shrinking", 0.9 + 0.1 * share)
+        has_findings = findings.get_worst() or findings.list_failures() or findings.list_errors()
+        if has_findings or not self._runner.is_repeatable:
+            return []
+        self._show("counting the faults that had an effect", 0.9)
+        return self._examine_faults(findings.tried, base)
+
+    def _try_schedules(self, space: Space, base: Outcome, findings: Findings) -> None:
+        guide = Guide(space, base)
         strategy: Strategy = guide
         if self._job.quantity:
             strategy = Climber(space, guide)
@@ -225,21 +234,22 @@ class Search:
     ) -> Coverage:
         faults = [fault for schedule, _ in tried for fault in schedule]
         types, nodes = {fault.type for fault in faults}, {fault.node for fault in faults}
+        outcomes = [outcome for _, outcome in tried]
         changing = sum(
-            outcome.digest != base.digest and not (outcome.refusal or outcome.error)
-            for _, outcome in tried
+            outcome.digest != base.digest and not outcome.refusal for outcome in outcomes
         )
+        can_count = self._runner.is_repeatable and not any(outcome.error for outcome in outcomes)
         return Coverage(
             len(tried),
             len(faults),
             [name for name in space.victims if name in types],
             [node for node in space.nodes if node in nodes],
-            space.first,
-            space.last,
-            space.deadline,
-            space.shortest,
-            max(space.usual, *(fault.duration for fault in faults)),
-            changing if self._runner.is_repeatable else None,
+            min(fault.at for fault in faults),
+            max(fault.at for fault in faults),
+            round(max(fault.end for fault in faults), DIGITS),
+            min(fault.duration for fault in faults),
+            max(fault.duration for fault in faults),
+            changing if can_count else None,
             len(effects),
             sum(effects),
         )

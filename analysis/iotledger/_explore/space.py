@@ -69,16 +69,23 @@ class Space:
         """Return by when the faults of a schedule have to end, if its first one starts at a time.
 
         TCP, MQTT clients and gRPC up to double their delay at each failed attempt, so they may need
-        as long to come back as they were cut off. By default, the run leaves them that time.
+        as long to come back as they were cut off. By default, the run leaves them that time,
+        unless `explore.shortest` or `explore.longest` asks for longer faults.
         """
         if self._is_settle_chosen:
             return self.deadline
         halfway = round((first_start + self._load) / 2, 3)
-        return min(self.deadline, max(halfway, self._load - LONGEST_DEFAULT))
+        return min(
+            self.deadline, max(halfway, self._load - LONGEST_DEFAULT, first_start + self.usual)
+        )
 
     def can_outlast(self, timer: Timer) -> bool:
         """Return whether a fault may be longer than a timer."""
-        return timer.duration < min(self.longest, self.find_deadline(self.first) - self.first)
+        return timer.duration < self.longest and self.has_time_for(timer)
+
+    def has_time_for(self, timer: Timer) -> bool:
+        """Return whether the run is long enough for a fault that outlasts a timer."""
+        return timer.duration < self.find_deadline(self.first) - self.first
 
     def allows(self, schedule: Schedule) -> bool:
         """Return whether all faults keep the limits."""

@@ -8,9 +8,12 @@ from __future__ import annotations
 import contextlib
 import math
 import time
+from collections import deque
+from dataclasses import replace
 from random import Random
 from typing import Generator, Iterator, Protocol
 
+from .recording import Recording
 from .requests import Trial
 from .runner import Runner
 from .schedules import Schedule
@@ -18,6 +21,7 @@ from .schedules import Schedule
 # A schedule does not wait for the outcomes of the one before it, and of this share of all earlier
 # ones. So feedback is quick at first, and a longer search keeps ever more workers busy.
 UNAWAITED_SHARE = 0.25
+MOST_UNAWAITED = 1000
 
 
 class Strategy(Protocol):
@@ -55,23 +59,29 @@ class Budget:
 def try_schedules(
     runner: Runner, strategy: Strategy, seed: int, budget: Budget
 ) -> Generator[Trial, None, None]:
-    """Yield the trials of a search in their order, until the budget is used."""
-    proposed: list[Schedule] = []
-    tried: list[Trial] = []
+    """Yield the trials of a search in their order, until the budget is used.
+
+    Of their recordings they keep only the timers, since the moments take much memory.
+    """
+    running: deque[Schedule] = deque()
+    unlearned: deque[Trial] = deque()
 
     def propose() -> Iterator[Schedule | None]:
-        learned = 0
-        while budget.allows(place := len(proposed)):
-            while learned < place - 1 - math.floor(UNAWAITED_SHARE * place):
-                while len(tried) <= learned:
+        place = learned = 0
+        while budget.allows(place):
+            while learned < place - 1 - min(int(UNAWAITED_SHARE * place), MOST_UNAWAITED):
+                while not unlearned:
                     yield None
-                strategy.learn(tried[learned])
+                strategy.learn(unlearned.popleft())
                 learned += 1
-            proposed.append(strategy.propose(Random(f"{seed} {place}")))
-            yield proposed[-1]
+            running.append(strategy.propose(Random(f"{seed} {place}")))
+            place += 1
+            yield running[-1]
 
     budget.begin()
     with contextlib.closing(runner.search(propose())) as outcomes:
         for outcome in outcomes:
-            tried.append(Trial(proposed[len(tried)], outcome))
-            yield tried[-1]
+            schedule = running.popleft()
+            unlearned.append(Trial(schedule, outcome))
+            timers = Recording(timers=outcome.recording.timers)
+            yield Trial(schedule, replace(outcome, recording=timers))
