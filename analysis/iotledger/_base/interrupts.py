@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import signal
 import threading
 from typing import Any, Callable, Iterator
@@ -87,9 +88,17 @@ def how_ended(code: int) -> str:
     return f"ended by {signal.Signals(-code).name}" if code < 0 else f"exit code {code}"
 
 
-def end_with_parent() -> None:
-    """Has Linux end this process when the one that started it dies, so that it is no orphan."""
+@functools.cache
+def prepare_end_with_parent() -> Callable[[int, int], Any] | None:
+    """Return prctl(2), or None if this is not Linux. Call it before many forks, to find it once."""
     import ctypes
 
-    with contextlib.suppress(AttributeError, OSError):  # not Linux
-        ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG of linux/prctl.h
+    with contextlib.suppress(OSError):
+        return getattr(ctypes.CDLL(None), "prctl", None)
+    return None
+
+
+def end_with_parent() -> None:
+    """Has Linux end this process when the one that started it dies, so that it is no orphan."""
+    if prctl := prepare_end_with_parent():
+        prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG of linux/prctl.h

@@ -13,6 +13,7 @@ from __future__ import annotations
 import resource
 import statistics
 import tempfile
+import warnings
 from functools import partial
 from pathlib import Path
 from typing import Any, Callable
@@ -87,7 +88,9 @@ def measure(design: str) -> dict[str, Any]:
         for schedule in explorations[-1].schedules[EXAMINED_SCHEDULES:]
     ]
     single.run(scenario)  # it loads the libraries
-    run_ms = sum(_time(partial(single.run, variant)) for variant in variants) / SCHEDULES
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")  # such as of a fault after the end of a run
+        run_ms = sum(_time(partial(single.run, variant)) for variant in variants) / SCHEDULES
     return {
         "design": design,
         "run_ms": run_ms,

@@ -67,13 +67,16 @@ class Corpus:
         self.timers = keep_longest([*self.timers, *recording.timers])
         self.idle -= recording.talkers
         for behavior, moments in recording.moments.items():
-            if not (openings := self._list_openings(schedule, moments)):
+            targets = [target for target in self._new if behavior.includes(target.behavior)]
+            is_known = behavior.features <= self._features[behavior.roles, behavior.source]
+            if is_known and not targets:
                 continue
-            if features := self._take_features(behavior):
-                self._new.append(Target(behavior._replace(features=features)))
-            for target in self._new:
-                if behavior.includes(target.behavior):
-                    target.add(openings)
+            openings = self._list_openings(schedule, moments)
+            if openings and not is_known:
+                targets.append(Target(behavior._replace(features=self._take_features(behavior))))
+                self._new.append(targets[-1])
+            for target in targets:
+                target.add(openings)
 
     def choose(self, random: Random) -> tuple[Target, Opening] | None:
         """Return where to try a fault; None if no run has had a moment for one.

@@ -8,6 +8,7 @@ from __future__ import annotations
 import errno
 import hashlib
 import math
+import os
 import re
 import traceback
 from pathlib import Path
@@ -93,9 +94,9 @@ def measure(tables: Tables, quantity: str) -> Measure | None:
 def digest(folder: Path, disks: Mapping[str, Any]) -> str:
     """Return a text that two runs share if their operations, records and disks are the same."""
     whole = hashlib.sha256(ADDRESS.sub("", repr(disks)).encode(errors="replace"))
+    files = os.listdir(folder)
     for name in TELLING_TABLES:
-        try:
-            whole.update((folder / f"{name}.csv").read_bytes())
-        except FileNotFoundError:
-            continue
+        if f"{name}.csv" in files:
+            with open(f"{folder}/{name}.csv", "rb", buffering=0) as table:
+                whole.update(table.readall())
     return whole.hexdigest()

@@ -120,7 +120,8 @@ class Probe:
     def _finish(self, participant: Participant, step: Step) -> None:
         if step.has_race:
             step.timers = [timer._replace(is_timeout=True) for timer in step.timers]
-        self.timers = keep_longest([*self.timers, *step.timers])
+        if step.timers:
+            self.timers = keep_longest([*self.timers, *step.timers])
         counts: dict[Hashable, int] = {**step.branches, "tasks": len(participant._tasks)}
         if isinstance(participant, Node):
             counts |= self._describe_state(participant)

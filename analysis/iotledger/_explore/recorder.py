@@ -13,7 +13,7 @@ import bisect
 import contextlib
 import math
 from collections import Counter, defaultdict
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from random import Random
 from typing import Any, Hashable
@@ -49,6 +49,8 @@ STARTUP_SOURCES = ("MqttBroker.Connected", "MqttBroker.Subscribed")
 EVENTS = "EventLog.Added"
 FOLLOWED_NODES = 4  # of each role, whose programs are followed in addition to those with a fault
 
+Names = tuple[str, ...]
+
 
 @dataclass(frozen=True)
 class Effort:
@@ -72,6 +74,14 @@ class OpenMoment:
     gap: float = math.inf
 
 
+@dataclass
+class Sample:
+    """Some of the moments of a behavior."""
+
+    count: int = 0  # of all
+    moments: list[OpenMoment] = field(default_factory=list)
+
+
 class Recorder:
     """Make it before the run starts; then call `listen`, `begin`, and at last `finish`."""
 
@@ -84,8 +94,11 @@ class Recorder:
         self._quotas: list[_core.CallQuota] = []
         self._probe = Probe(self._take_step)
         self._random = Random(0)
-        self._samples: dict[tuple[Behavior, int], list[OpenMoment]] = defaultdict(list)
-        self._counts: Counter[tuple[Behavior, int]] = Counter()
+        # By the fields of their behavior, and the number of starts and ends of faults before them.
+        self._samples: dict[tuple[Names, str, frozenset[Hashable], int], Sample] = defaultdict(
+            Sample
+        )
+        self._participants: dict[Names, tuple[Names, Names]] = {}  # those that are nodes, and roles
         self._latest: dict[str, list[OpenMoment]] = {}  # those of each node's latest instant
         self._talkers: set[str] = set()
         self._startups: dict[tuple[str, str], float] = {}
@@ -121,9 +134,9 @@ class Recorder:
     def finish(self) -> Recording:
         """Return what was recorded."""
         moments: dict[Behavior, list[Moment]] = {}
-        for (behavior, _), sample in self._samples.items():
-            closed = [Moment(moment.time, moment.gap, moment.nodes) for moment in sample]
-            moments.setdefault(behavior, []).extend(sorted(closed))
+        for (roles, source, features, _), sample in self._samples.items():
+            closed = [Moment(moment.time, moment.gap, moment.nodes) for moment in sample.moments]
+            moments.setdefault(Behavior(roles, source, features), []).extend(sorted(closed))
         timers = self._probe.timers
         return Recording(moments, timers, frozenset(self._talkers), sorted(self._startups.values()))
 
@@ -158,25 +171,25 @@ class Recorder:
 
         @return whether it is the first of its kind since a fault last began or ended
         """
-        roles = self._baseline.roles
-        nodes = tuple(name for name in names if name in roles)
         time = self._stage.run.now() - self._baseline.origin
         changes = bisect.bisect(self._changes, time + 2 * TICK)
         if not changes and self._effort is not WHOLE_RUN:
             return False
-        behavior = Behavior(tuple(roles[node] for node in nodes), source, features)
+        if names not in self._participants:
+            known = tuple(name for name in names if name in self._baseline.roles)
+            self._participants[names] = known, tuple(self._baseline.roles[node] for node in known)
+        nodes, roles = self._participants[names]
         moment = OpenMoment(time, nodes)
         self._close_gaps(moment)
-        key = (behavior, changes)
-        self._counts[key] += 1
-        sample = self._samples[key]
-        if len(sample) < self._effort.moments:
-            sample.append(moment)
+        sample = self._samples[roles, source, features, changes]
+        sample.count += 1
+        if sample.count <= self._effort.moments:
+            sample.moments.append(moment)
         elif self._effort is WHOLE_RUN:  # which has a random sample, and others the first ones
-            place = self._random.randrange(self._counts[key])
-            if place < len(sample):
-                sample[place] = moment
-        return self._counts[key] == 1
+            place = self._random.randrange(sample.count)
+            if place < self._effort.moments:
+                sample.moments[place] = moment
+        return sample.count == 1
 
     def _close_gaps(self, moment: OpenMoment) -> None:
         if not moment.nodes:

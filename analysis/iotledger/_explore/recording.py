@@ -23,8 +23,11 @@ class Behavior(NamedTuple):
 
     def includes(self, other: Behavior) -> bool:
         """Return whether it is of the same kind as another, and has all its features."""
-        is_alike = self.roles == other.roles and self.source == other.source
-        return is_alike and self.features >= other.features
+        return (
+            self.features >= other.features
+            and self.source == other.source
+            and self.roles == other.roles
+        )
 
 
 class Moment(NamedTuple):

@@ -36,9 +36,21 @@ def _list_simpler(schedule: Schedule, space: Space) -> Iterator[Schedule]:
         yield from (replace_fault(schedule, place) for place in range(len(schedule)))
         for fault in schedule:  # one long fault may do the work of several
             yield space.fit([fault._replace(duration=math.inf)])
+        yield from _list_alone(schedule)
     for simplify in (_list_plainer, _list_shorter, _list_rounder):
         for place, fault in enumerate(schedule):
             yield from (replace_fault(schedule, place, simpler) for simpler in simplify(fault))
+
+
+def _list_alone(schedule: Schedule) -> Iterator[Schedule]:
+    """Yield each fault by itself, from each of the starts, and with lengths near its own.
+
+    The other faults may only have shifted the moment or the length that it needs.
+    """
+    for fault in schedule:
+        lengths = [length for length in ROUND_DURATIONS if 0.5 <= length / fault.duration <= 2]
+        for at in (other.at for other in schedule):
+            yield from ((fault._replace(at=at, duration=float(length)),) for length in lengths)
 
 
 def _list_plainer(fault: Fault) -> Iterator[Fault]:

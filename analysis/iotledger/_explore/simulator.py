@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import Callable
 
 from .. import _core
-from .._base.interrupts import end_with_parent, how_ended
+from .._base.interrupts import end_with_parent, how_ended, prepare_end_with_parent
 from .._base.points import Point
 from .._base.traces import Traces
 from .._parts.script_objects import Objects
@@ -31,6 +31,7 @@ from .._store.mentions import json_text
 from .._subjects.tables import Tables
 from . import baseline, judging, timeline
 from .recorder import Recorder
+from .recording import Recording
 from .requests import Job, Method, Outcome, Request, Violation
 from .schedules import TICK, Fault, Schedule
 
@@ -49,9 +50,12 @@ class Simulator:
         # At the moment from which the times of faults count.
         self._prepared: tuple[Session, Recorder] | None = None
 
-    def answer(self, request: Request) -> Outcome:
-        """Simulate a run. An exception in it is its outcome."""
-        methods = {
+    def answer(self, request: Request) -> bytes:
+        """Simulate a run. An exception in it is its outcome. @return that, pickled
+
+        That of a fork is not unpickled here: each page that this process writes costs a page fault.
+        """
+        methods: dict[Method, Callable[[Request], Outcome | bytes]] = {
             Method.DESCRIBE: self._describe,
             Method.OBSERVE: self._observe,
             Method.FORK: self._fork,
@@ -61,7 +65,7 @@ class Simulator:
             Method.REPLAY: self._replay,
         }
 
-        def simulate() -> Outcome:
+        def simulate() -> Outcome | bytes:
             self._clear()
             if request.method is not Method.FORK and self._prepared:
                 self._prepared[0].close()
@@ -131,7 +135,7 @@ class Simulator:
         outcome = self._finish(job, session)
         return replace(outcome, timeline=timeline.read(self._read(job), job.baseline.slowest))
 
-    def _fork(self, request: Request) -> Outcome:
+    def _fork(self, request: Request) -> Outcome | bytes:
         assert request.job.baseline
         if not self._prepared:
             if not self._has_run:  # or each fork would import and compile what a run needs
@@ -146,14 +150,14 @@ class Simulator:
             if _list_open_files() - files:
                 return Outcome(fork_hazard="your code keeps a file open")
             gc.freeze()  # a child's garbage collector would copy every page that it visits
+            prepare_end_with_parent()
         session, recorder = self._prepared
         reading, writing = os.pipe()
         if not (child := os.fork()):
             try:
                 end_with_parent()
-                outcome = _attempt(lambda: self._continue(request, session, recorder))
                 with open(writing, "wb") as pipe:
-                    pickle.dump(outcome, pipe)
+                    pipe.write(_attempt(lambda: self._continue(request, session, recorder)))
                 os._exit(0)
             finally:
                 os._exit(1)
@@ -161,8 +165,7 @@ class Simulator:
         with open(reading, "rb") as answer:
             pickled = answer.read()
         code = os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])
-        answered: Outcome = pickle.loads(pickled) if pickled and not code else tell_crash(code)
-        return answered
+        return pickled if pickled and not code else tell_crash(code)
 
     def _continue(self, request: Request, session: Session, recorder: Recorder) -> Outcome:
         assert request.job.baseline
@@ -177,8 +180,7 @@ class Simulator:
                 _inject(controls, fault)
             session.run.advance(None)
 
-        session.drive(steps)
-        session.write()  # and not close: a fork ends anyway
+        session.drive_to_end(steps)  # and not close: a fork ends anyway
         return self._judge(request.job, session, recorder)
 
     def _read(self, job: Job) -> Tables:
@@ -187,12 +189,16 @@ class Simulator:
     def _judge(self, job: Job, session: Session, recorder: Recorder | None) -> Outcome:
         self._has_run = True
         violations = [judging.of_check(session.violation)] if session.violation else []
-        tables = self._read(job)
-        if job.requirement:
-            violations += judging.of_requirement(tables, job.requirement)
-        measure = judging.measure(tables, job.quantity) if job.quantity else None
-        outcome = Outcome(tuple(violations), measure, judging.digest(self._folder, session.disks))
-        return replace(outcome, recording=recorder.finish()) if recorder else outcome
+        measure = None
+        if job.requirement or job.quantity:
+            tables = self._read(job)
+            if job.requirement:
+                violations += judging.of_requirement(tables, job.requirement)
+            if job.quantity:
+                measure = judging.measure(tables, job.quantity)
+        digest = judging.digest(self._folder, session.disks)
+        recording = recorder.finish() if recorder else Recording()
+        return Outcome(tuple(violations), measure, digest, recording=recording)
 
 
 def tell_crash(code: int, said: str = "") -> Outcome:
@@ -204,13 +210,14 @@ def tell_crash(code: int, said: str = "") -> Outcome:
     return Outcome(error=Violation(CRASHED, f"{CRASHED}: {reason}"))
 
 
-def _attempt(simulate: Callable[[], Outcome]) -> Outcome:
+def _attempt(simulate: Callable[[], Outcome | bytes]) -> bytes:
     try:
-        return simulate()
+        outcome = simulate()
     except _core.ScenarioError as error:
-        return Outcome(refusal=str(error))
+        outcome = Outcome(refusal=str(error))
     except (Exception, SystemExit) as error:
-        return judging.of_error(error)
+        outcome = judging.of_error(error)
+    return outcome if isinstance(outcome, bytes) else pickle.dumps(outcome)
 
 
 def _list_open_files() -> set[str]:

@@ -46,7 +46,7 @@ def main() -> None:
         while connection.poll(IDLE_SECONDS):
             request = connection.recv()
             sys.path[:] = dict.fromkeys([*request.job.path, *sys.path])
-            connection.send(simulator.answer(request))
+            connection.send_bytes(simulator.answer(request))
     except (EOFError, ConnectionError):
         pass
     _end(folder)

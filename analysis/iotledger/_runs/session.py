@@ -139,12 +139,23 @@ class Session:
         @return the run's statistics
         """
         with self._working():
-            self.stage.stop()
-            statistics: dict[str, Any] = self.run.finish()
-            if self.cast.check and self.run.error() is None:
-                self._judge(self.cast.check, statistics)
+            statistics = self._write_tables()
             if self._code:
                 statistics["code_digests"] = self._code.keep(self._folder)
+        return statistics
+
+    def drive_to_end(self, steps: Callable[[], None]) -> None:
+        """Does what `drive` and then `write` do, in less time, and without the user's code."""
+        with self._working():
+            steps()
+            if self.run.error() is None:
+                self._write_tables()
+
+    def _write_tables(self) -> dict[str, Any]:
+        self.stage.stop()
+        statistics: dict[str, Any] = self.run.finish()
+        if self.cast.check and self.run.error() is None:
+            self._judge(self.cast.check, statistics)
         return statistics
 
     @property
