@@ -1,7 +1,7 @@
-# examples/explore/logger.yaml without its section explore. So its broker has to survive a crash, too.
-check: "../../examples/explore/logger.py:check"
+# examples/explore/logger.yaml without its section explore.
+check: "logger_check:check"
 network: { fidelity: message }
-mqtt: { keepAlive: 10s, persistence: true, autosaveChanges: 1 }
+mqtt: { keepAlive: 10s, persistence: true }
 devices:
   duration: 3min
   sensor: { program: "../../examples/explore/logger.py:sensor" }
