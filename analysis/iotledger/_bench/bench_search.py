@@ -80,7 +80,7 @@ class UniformFaults:
             kind = random.choice(list(space.victims))
             node = random.choice([node for node in space.victims[kind] if node not in space.idle])
             at = random.uniform(space.first, space.last)
-            fault = Fault(at, random.uniform(space.shortest, space.usual), kind, node)
+            fault = Fault(at, random.uniform(space.shortest, space.usual_longest), kind, node)
             faults.append(add_details(random, fault, []))
         return space.fit(faults)
 

@@ -47,6 +47,6 @@ class Climber:
             farthest = max((self._space.last - self._space.first) / 4, 1e-3)
             step = random.choice((-1, 1)) * draw_scale(random, 1e-3, farthest)
             return self._space.fit([*faults, fault._replace(at=fault.at + step)])
-        longest = max(self._space.usual, fault.duration)
+        longest = max(self._space.usual_longest, fault.duration)
         duration = min(fault.duration * draw_scale(random, 0.5, 4), longest)
         return self._space.fit([*faults, fault._replace(duration=duration)])

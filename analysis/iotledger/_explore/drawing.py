@@ -78,8 +78,8 @@ class FaultSource:
                 (factor, factor, factor, 1 / factor)
             )
         if kind in ENDING_TYPES and random.random() < 0.5:
-            return draw_scale(random, space.shortest, space.usual)
-        return random.uniform(space.shortest, space.usual)
+            return draw_scale(random, space.shortest, space.usual_longest)
+        return random.uniform(space.shortest, space.usual_longest)
 
     def _group(self, nodes: Sequence[str]) -> list[list[str]]:
         groups = defaultdict(list)

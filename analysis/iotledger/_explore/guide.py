@@ -30,20 +30,20 @@ class Guide:
 
     def __init__(self, space: Space, base: Outcome):
         """@param base the run without added faults"""
-        self.corpus = Corpus(space, base.recording)
+        self._corpus = Corpus(space, base.recording)
         self._space = space
-        self._source = FaultSource(space, self.corpus)
+        self._source = FaultSource(space, self._corpus)
         self._known_failures = len(base.violations)
 
     def learn(self, trial: Trial) -> None:
         """Take the outcome of a schedule. One that fails is no base: more faults add nothing."""
         if len(trial.outcome.violations) <= self._known_failures:
-            self.corpus.add(trial.schedule, trial.outcome.recording)
+            self._corpus.add(trial.schedule, trial.outcome.recording)
 
     def propose(self, random: Random) -> Schedule:
         """Return a schedule to try."""
         space = self._space
-        if chosen := self.corpus.choose(random):
+        if chosen := self._corpus.choose(random):
             target, opening = chosen
             schedule = space.fit([*opening.base, self._hit(random, target, opening)])
         else:
@@ -95,7 +95,7 @@ class Guide:
         for nodes in self._space.programs.values():
             node = random.choice(nodes)
             suspects += [node, *self._space.servers[node]]
-        spent = self.corpus.idle | {fault.node for fault in schedule}
+        spent = self._corpus.idle | {fault.node for fault in schedule}
         fresh = [node for node in dict.fromkeys(suspects) if node not in spent]
         kind = self._source.draw_type(random)
         if "crash" in self._space.victims:

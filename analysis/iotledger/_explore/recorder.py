@@ -4,7 +4,7 @@
 """Listens to a run, and makes its `Recording`.
 
 A run with added faults is followed only for a while after each new kind of event, such as the start
-or end of a fault or a reconnection. So the cost of listening does not grow with the run's traffic.
+or end of a fault or a reconnection. Of the other traffic, only the rows of events.csv reach Python.
 """
 
 from __future__ import annotations

@@ -34,10 +34,10 @@ class Space:
         self.most_faults = limits.faults
         self.deadline = round(self._load - (limits.settle_s if limits.settle_s >= 0 else third), 3)
         self.shortest = limits.shortest_s
-        self.is_longest_chosen = limits.longest_s > 0
+        is_longest_chosen = limits.longest_s > 0
         # Only a fault that is to outlast a timer is longer than usual.
-        self.usual = limits.longest_s if self.is_longest_chosen else max(third, self.shortest)
-        self.longest = self.usual if self.is_longest_chosen else math.inf
+        self.usual_longest = limits.longest_s if is_longest_chosen else max(third, self.shortest)
+        self.longest = self.usual_longest if is_longest_chosen else math.inf
         traffic = _list_traffic(recording)
         latest = round(self.deadline - self.shortest, 3)
         self.first, last = limits.between_s or (_find_startup(recording, traffic, latest), math.inf)
@@ -76,7 +76,8 @@ class Space:
             return self.deadline
         halfway = round((first_start + self._load) / 2, 3)
         return min(
-            self.deadline, max(halfway, self._load - LONGEST_DEFAULT, first_start + self.usual)
+            self.deadline,
+            max(halfway, self._load - LONGEST_DEFAULT, first_start + self.usual_longest),
         )
 
     def can_outlast(self, timer: Timer) -> bool:
