@@ -14,6 +14,7 @@ import resource
 import statistics
 import tempfile
 import warnings
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 from typing import Any, Callable
@@ -30,7 +31,7 @@ DESIGNS = {  # each with the key that corrects it
     "billing": "devices.service.parameters.fixed",
     "payments": "fabric.chaincodeParameters.fixed",
 }
-SCHEDULES = 150
+SCHEDULES = 300
 LIMIT = 0.4
 MOST_GROWTH = 1.15  # of the time of a schedule, over that of commit d1a68f24
 HEAD = ("design", "il.run [ms]", "schedule [ms]", "ratio")
@@ -100,7 +101,10 @@ def measure(design: str) -> dict[str, Any]:
 
 
 def compare(baseline: Path, design: str) -> dict[str, Any]:
-    """Times the schedules of a design with the commands of this release and of another."""
+    """Times the schedules of a design with the commands of this release and of another.
+
+    Both run at the same time, so that a change of the machine's speed affects them alike.
+    """
 
     def time_schedules(driver: Path) -> float:
         command: list[str | Path] = [driver, "explore", FOLDER / f"{design}.yaml", "--jobs", "1"]
@@ -112,8 +116,9 @@ def compare(baseline: Path, design: str) -> dict[str, Any]:
             )
         return long - short
 
-    growth = time_schedules(DRIVER) / time_schedules(baseline / DRIVER.name)
-    return {"design": design, "growth": growth}
+    with ThreadPoolExecutor(2) as executor:
+        ours, theirs = executor.map(time_schedules, [DRIVER, baseline / DRIVER.name])
+    return {"design": design, "growth": ours / theirs}
 
 
 def _time(work: Callable[[], Any]) -> float:

@@ -17,6 +17,8 @@ from .space import Space
 MOST_OPENINGS = 200  # of a new behavior, that are sure to be kept
 STEP_SHARE = 0.75  # of the choices: they go to the user's code, which has the bugs, if there is any
 
+Kind = tuple[tuple[str, ...], str]  # the roles and the source of a behavior
+
 
 class Opening(NamedTuple):
     """A moment at which a further fault can start.
@@ -53,9 +55,10 @@ class Corpus:
         self.idle = space.idle  # the nodes that have carried no traffic in any run
         self.timers = recording.timers  # of the programs
         self._space = space
-        self._features: dict[tuple[Hashable, ...], set[Hashable]] = defaultdict(set)
+        self._features: dict[Kind, set[Hashable]] = defaultdict(set)
         self._usual: list[Target] = []  # of the run without added faults
         self._new: list[Target] = []
+        self._new_by_kind: dict[Kind, list[Target]] = defaultdict(list)
         self._tries_by_base: Counter[Schedule] = Counter()
         for behavior, moments in recording.moments.items():
             openings = self._list_openings((), moments)
@@ -67,14 +70,17 @@ class Corpus:
         self.timers = keep_longest([*self.timers, *recording.timers])
         self.idle -= recording.talkers
         for behavior, moments in recording.moments.items():
-            targets = [target for target in self._new if behavior.includes(target.behavior)]
-            is_known = behavior.features <= self._features[behavior.roles, behavior.source]
+            kind = behavior.roles, behavior.source
+            of_kind = self._new_by_kind[kind]
+            targets = [other for other in of_kind if other.behavior.features <= behavior.features]
+            is_known = behavior.features <= self._features[kind]
             if is_known and not targets:
                 continue
             openings = self._list_openings(schedule, moments)
             if openings and not is_known:
                 targets.append(Target(behavior._replace(features=self._take_features(behavior))))
                 self._new.append(targets[-1])
+                of_kind.append(targets[-1])
             for target in targets:
                 target.add(openings)
 

@@ -10,7 +10,6 @@ or end of a fault or a reconnection. Of the other traffic, only the rows of even
 from __future__ import annotations
 
 import bisect
-import contextlib
 import math
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
@@ -19,7 +18,7 @@ from random import Random
 from typing import Any, Hashable
 
 from .. import _core
-from .._parts import listeners
+from .._parts.listeners import trace_sources
 from .._parts.tasks import Participant, Stage
 from .baseline import Baseline
 from .probe import Probe
@@ -65,7 +64,7 @@ WHOLE_RUN = Effort(events=2**62, steps=10_000, moments=1000)
 AFTER_CHANGES = Effort(events=100, steps=100, moments=3)
 
 
-@dataclass
+@dataclass(slots=True)
 class OpenMoment:
     """A moment whose gap is known only when the next one comes."""
 
@@ -74,7 +73,7 @@ class OpenMoment:
     gap: float = math.inf
 
 
-@dataclass
+@dataclass(slots=True)
 class Sample:
     """Some of the moments of a behavior."""
 
@@ -107,13 +106,13 @@ class Recorder:
 
     def listen(self) -> None:
         """Connect to the trace sources of the run, which has started."""
-        listeners.listen(self._stage, EVENTS, self._take_event, "*")
-        with contextlib.suppress(ValueError):  # no node has it
-            listeners.listen(self._stage, "MqttClient.Connected", self._take_client, "*")
+        fields = trace_sources()
+        run = self._stage.run
+        run.listen(EVENTS, ["*"], self._take_event)
+        run.listen("MqttClient.Connected", ["*"], self._take_client)
         for source in (*TRAFFIC_SOURCES, *STARTUP_SOURCES):
             quota = _core.CallQuota()
-            with contextlib.suppress(ValueError):
-                listeners.listen(self._stage, source, partial(self._take_trace, source), "*", quota)
+            if run.listen(source, ["*"], partial(self._take_trace, source, fields[source]), quota):
                 self._quotas.append(quota)
         of_role: Counter[str] = Counter()
         for node, role in self._baseline.roles.items():
@@ -145,22 +144,25 @@ class Recorder:
         for quota in self._quotas:
             quota.calls = self._effort.events
 
-    def _take_client(self, trace: Any) -> None:
-        self._nodes_by_client[trace.client] = trace.node
+    def _take_client(self, node: str, values: list[str]) -> None:
+        (client,) = values
+        self._nodes_by_client[client] = node
 
-    def _take_event(self, trace: Any) -> None:
-        if trace.event != "log" and self._add(EVENTS, frozenset([trace.event]), trace.node):
+    def _take_event(self, node: str, values: list[str]) -> None:
+        event, _ = values
+        if event != "log" and self._add(EVENTS, frozenset([event]), node):
             self._renew_quotas()
 
-    def _take_trace(self, source: str, trace: Any) -> None:
-        client = getattr(trace, "client", "")
-        nodes = (trace.node, self._nodes_by_client.get(client, client))
-        time = trace.time - self._baseline.origin
+    def _take_trace(self, source: str, fields: list[str], node: str, values: list[Any]) -> None:
+        trace = dict(zip(fields, values))
+        client = trace.get("client", "")
+        nodes = (node, self._nodes_by_client.get(client, client))
+        time = self._stage.run.now() - self._baseline.origin
         if source in TRAFFIC_SOURCES and time > 0:
             self._talkers.update(nodes)
         elif source in STARTUP_SOURCES and self._effort is WHOLE_RUN:
             self._startups.setdefault((source, client), time)
-        feature = getattr(trace, TRAFFIC_SOURCES.get(source, ""), "")
+        feature = trace.get(TRAFFIC_SOURCES.get(source, ""), "")
         self._add(source, frozenset([feature]), *nodes)
 
     def _take_step(self, participant: Participant, features: frozenset[Hashable]) -> None:

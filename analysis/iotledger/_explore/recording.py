@@ -21,14 +21,6 @@ class Behavior(NamedTuple):
         """Whether it is a step of the user's code. The name of a trace source has a dot."""
         return "." not in self.source
 
-    def includes(self, other: Behavior) -> bool:
-        """Return whether it is of the same kind as another, and has all its features."""
-        return (
-            self.features >= other.features
-            and self.source == other.source
-            and self.roles == other.roles
-        )
-
 
 class Moment(NamedTuple):
     """When a behavior occurred, and who took part."""

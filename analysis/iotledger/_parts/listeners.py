@@ -32,16 +32,9 @@ def trace_sources() -> dict[str, list[str]]:
 
 
 def listen(
-    stage: Stage,
-    source: str,
-    callback: Callable[[Trace], Any],
-    nodes: str | Iterable[str],
-    quota: _core.CallQuota | None = None,
+    stage: Stage, source: str, callback: Callable[[Trace], Any], nodes: str | Iterable[str]
 ) -> None:
-    """Connects a callback to a source.
-
-    @param quota limits its calls @throws ValueError if no node has the source
-    """
+    """Connects a callback to a source. @throws ValueError if no node has it"""
     sources = trace_sources()
     if source not in sources:
         matches = difflib.get_close_matches(source, sources, 1)
@@ -58,8 +51,7 @@ def listen(
             stage.fail(error, f"the callback for {source} of {node}")
 
     globs = [nodes] if isinstance(nodes, str) else list(nodes)
-    quotas = [quota] if quota else []
-    if not stage.run.listen(source, globs, tell, *quotas):
+    if not stage.run.listen(source, globs, tell):
         raise ValueError(
             f"{source}: expected nodes that have this trace source, "
             f"got none among {', '.join(globs)}"
