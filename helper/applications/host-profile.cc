@@ -32,15 +32,16 @@ LoadProgramBuffers(const std::string& profile)
     const auto tcp = CreateObject<TcpTransport>();
     UintegerValue receive;
     tcp->GetAttribute("ReceiveBuffer", receive);
+    TcpBuffers buffers{tcp->GetSendBuffer(), static_cast<uint32_t>(receive.Get())};
     try
     {
-        return LoadTcpBuffers(profile,
-                              {tcp->GetSendBuffer(), static_cast<uint32_t>(receive.Get())});
+        buffers = LoadTcpBuffers(profile, buffers);
     }
     catch (const std::invalid_argument& error)
     {
         NS_FATAL_ERROR("HostProfile: " << error.what());
     }
+    return buffers;
 }
 
 } // namespace
