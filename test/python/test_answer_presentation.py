@@ -129,6 +129,22 @@ def test_a_report_has_its_name_one_verdict_and_failures_first(tmp_path: Path) ->
     assert plot["data"][0]["x"] == pytest.approx([100 * lost, 1])
 
 
+def test_a_named_loss_is_not_repeated_by_the_losses_that_lead() -> None:
+    scenario = {
+        **TRAFFIC,
+        "keyVerification": {"devices": 2, "rate": 1, "duration": "20s"},
+        "answer": ["mean telemetry latency", "telemetry loss"],
+        "faults": [crash(5, duration="5s")],
+    }
+
+    answer = il.run(scenario).answer
+
+    labels = [figure.label for figure in answer.figures]
+    assert "failure rate of key verification" in labels
+    assert len(labels) == len(set(labels))
+    assert "loss of telemetry" not in answer.sentences[-1]
+
+
 def test_an_unreliable_verdict_is_not_green() -> None:
     answer = il.run({**TRAFFIC, "require": "loss = 0"}).answer
     unsure = {1: [check._replace(caveat="the run is short") for check in answer.checks[1]]}

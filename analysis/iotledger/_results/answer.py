@@ -90,11 +90,15 @@ def _read_required(
     reader: Reader, clauses: Sequence[conditions.Clause], known: Sequence[Figure]
 ) -> Iterator[list[Figure]]:
     """Yield the figures of each clause, without those that are known."""
-    labels = {figure.label for figure in known}
     for clause in clauses:
-        if entry := [figure for figure in reader.read(clause.term) if figure.label not in labels]:
-            labels.update(figure.label for figure in entry)
+        if entry := _without(reader.read(clause.term), known):
+            known = [*known, *entry]
             yield entry
+
+
+def _without(figures: Sequence[Figure], known: Sequence[Figure]) -> list[Figure]:
+    labels = {figure.label for figure in known}
+    return [figure for figure in figures if figure.label not in labels]
 
 
 def _read_entries(
@@ -122,9 +126,8 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     question = heading.question or _ask(entries, tables)
     competing = _choose_main(reader, heading, entries)
     losses = _losses_to_lead(reader, entries)
-    if losses and not any(losses is entry for entry in entries):
-        figures += losses
-    entries = [entry for entry in entries if entry is not losses]
+    figures += _without(losses, figures)
+    entries = [rest for entry in entries if (rest := _without(entry, losses))]
     requirement = heading.requirement
     clauses = conditions.parse(requirement) if requirement else []
     checks = {}
