@@ -57,7 +57,7 @@ def fidelity(figure: Figure) -> None:
         linewidth=0.6,
         label="scenario, with 95 % confidence interval",
     )
-    for row in rows[rows["mean_percent"].abs() > 10].itertuples():
+    for row in rows[rows["mean_percent"].abs() > 15].itertuples():
         place = (row.times_faster, row.mean_percent)
         panel.annotate(row.scenario, place, rotation=-35, va="top", fontsize=8)
     panel.set_xscale("log", base=2)
