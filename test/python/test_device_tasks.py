@@ -215,10 +215,14 @@ def test_a_crash_reaches_the_coroutines_of_first():
 
 
 def test_waiting_again_and_again_for_one_thing_needs_no_more_memory():
-    async def program(node):
-        for _ in range(2000):
-            await node.first(node.sleep(0.01), node.lost())
+    def count_tasks():
         gc.collect()
         return sum(type(tracked).__name__ == "Task" for tracked in gc.get_objects())
+
+    async def program(node):
+        of_earlier_tests = count_tasks()
+        for _ in range(2000):
+            await node.first(node.sleep(0.01), node.lost())
+        return count_tasks() - of_earlier_tests
 
     assert run(program) < 50
