@@ -48,7 +48,9 @@ GetMemberName(std::string name)
 const DiagnosticCode&
 GetMember(const std::string& name)
 {
-    const py::object member = py::type::of<DiagnosticCode>().attr(GetMemberName(name).c_str());
+    // pybind11 3 has no py::type::of<T>() for an enumeration.
+    const py::type codes = py::type::of(py::cast(DiagnosticCode{}));
+    const py::object member = codes.attr(GetMemberName(name).c_str());
     return *member.cast<const DiagnosticCode*>();
 }
 
