@@ -44,6 +44,22 @@ def test_nagles_algorithm_delays_messages_as_it_delays_packets(devices, payload,
     assert mean_latencies("message") == pytest.approx(mean_latencies("packet"), rel=0.05)
 
 
+@pytest.mark.parametrize("level", ["packet", "message"])
+def test_slow_start_goes_on_until_a_burst_of_replies_fits_the_window(level):
+    """29 replies are more than the initial window, and the last segment of each operation is acknowledged late."""
+    result = il.run({
+        "network": {"fidelity": level, "link": {"delay": "5ms"}},
+        "crypto": {"execution": "modelled"},
+        "keyVerification": {"devices": 30, "pairs": [[1, 2]], "payload": "1KB", "rate": 10, "duration": "2s",
+                            "registration": "provisioned"}})
+    latencies = result.operations.query("operation == 'pubcheck'")["latency_s"].tolist()
+
+    # A request and its replies cross four links. Replies that wait for the window take a round trip more.
+    assert 0.030 < latencies[0] < 0.035
+    assert all(0.020 < latency < 0.025 for latency in latencies[5:])
+    assert len(latencies) == 20
+
+
 def test_a_scenario_of_devices_alone_is_compared_by_what_they_publish(tmp_path):
     (found,) = fidelity.compare(tmp_path, 2, ["sleeping-devices"])
     assert found.operations >= 50 and found.mean.certain <= fidelity.LATENCY_PERCENT

@@ -8,6 +8,7 @@
 
 #include "ns3/ns3-compatibility.h"
 #include "ns3/simulator.h"
+#include "ns3/tcp-option-ts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -28,6 +29,15 @@ constexpr double ALPHA = 3 * (1 - BETA) / (1 + BETA); // section 4.3
 constexpr uint32_t SMALLEST = 2;                      // section 4.6 [segments]
 
 constexpr uint32_t HYSTART_SAMPLES = 8; // Linux, tcp_cubic.c, HYSTART_MIN_SAMPLES
+
+/// @return the round trip that the latest acknowledgement has measured (RFC 7323, section 4.1).
+/// Without time stamps, the state has only the smoothed one.
+Time
+GetRttSample(const TcpSocketState& state)
+{
+    const uint32_t echo = state.m_rcvTimestampEchoReply;
+    return echo > 0 ? TcpOptionTS::ElapsedTimeFromTsValue(echo) : GetSmoothedRtt(state).Get();
+}
 
 } // namespace
 
@@ -139,8 +149,7 @@ bool
 LinuxCubic::HasFilledPath(const TcpSocketState& state)
 {
     const Time now = Simulator::Now();
-    const Time roundTrip =
-        std::max(GetSmoothedRtt(state).Get(), MilliSeconds(1)); // as time stamps tell
+    const Time roundTrip = std::max(GetRttSample(state), MilliSeconds(1)); // as time stamps tell
     m_shortest = std::min(m_shortest, roundTrip);
     if (state.m_lastAckedSeq >= m_roundEnd)
     {

@@ -50,6 +50,34 @@ class LinuxCubicTest : public ::testing::Test
         return m_state->GetCwndInSegments();
     }
 
+    /// Has a round of slow start acknowledged, two segments at a time, @p roundTrip after it was
+    /// sent. @param smoothed the socket's estimate of the round trip meanwhile
+    void AcknowledgeRound(Time roundTrip, Time smoothed)
+    {
+        const uint32_t segments = m_state->GetCwndInSegments();
+        m_state->m_rcvTimestampEchoReply = Simulator::Now().GetMilliSeconds();
+        m_state->m_lastAckedSeq = m_state->m_highTxMark;
+        m_state->m_highTxMark += segments * SEGMENT;
+        GetSmoothedRtt(*m_state) = smoothed;
+        Simulator::Stop(roundTrip);
+        Simulator::Run();
+        for (uint32_t acked = 0; acked < segments; acked += 2)
+        {
+            m_cubic->IncreaseWindow(m_state, 2);
+        }
+    }
+
+    /// Begins slow start, and acknowledges its first round after the shortest round trip.
+    void Start()
+    {
+        m_state->m_segmentSize = SEGMENT;
+        m_state->m_cWnd = 10 * SEGMENT;
+        m_state->m_ssThresh = UINT32_MAX;
+        Simulator::Stop(Seconds(1));
+        Simulator::Run();
+        AcknowledgeRound(ROUND_TRIP, ROUND_TRIP);
+    }
+
     const Time ROUND_TRIP{MilliSeconds(100)};
     Ptr<LinuxCubic> m_cubic{CreateObject<LinuxCubic>()};
     Ptr<TcpSocketState> m_state{CreateObject<TcpSocketState>()};
@@ -85,4 +113,24 @@ TEST_F(LinuxCubicTest, AWindowDoesNotGrowInAPause)
     m_cubic->CwndEvent(m_state, TcpSocketState::CA_EVENT_TX_START);
 
     EXPECT_LT(Use(MilliSeconds(200)), before + 20);
+}
+
+// Linux, cubictcp_acked: HyStart looks at each sample. One delayed acknowledgement raises the
+// smoothed round trip for many of them.
+TEST_F(LinuxCubicTest, SlowStartGoesOnAfterADelayedAcknowledgement)
+{
+    Start();
+    AcknowledgeRound(ROUND_TRIP, ROUND_TRIP + MilliSeconds(20));
+
+    EXPECT_EQ(m_state->GetCwndInSegments(), 40u);
+    EXPECT_EQ(m_state->m_ssThresh, UINT32_MAX);
+}
+
+// Linux, hystart_update: eight samples, of which the shortest is more than an eighth too long.
+TEST_F(LinuxCubicTest, SlowStartEndsInTheFirstRoundThatQueues)
+{
+    Start();
+    AcknowledgeRound(ROUND_TRIP + MilliSeconds(13), ROUND_TRIP);
+
+    EXPECT_LT(m_state->m_ssThresh, 40 * SEGMENT);
 }
