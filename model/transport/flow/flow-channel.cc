@@ -524,7 +524,8 @@ FlowChannel::GrowFor(const Flight& flight, Steps now)
     if (m_window < m_threshold && m_window >= LinuxCubic::HYSTART_WINDOW)
     {
         // HyStart ends slow start as in LinuxCubic: when acknowledgements that follow each other
-        // closely take half of the shortest round trip, or when the first one comes late.
+        // closely take half of the shortest round trip, or when the first one comes late. That is
+        // known only after the round's samples, each of which acknowledges two segments.
         const Steps millisecond = MilliSeconds(1).GetTimeStep();
         const Steps shortest = std::max(m_latency, millisecond);
         const Steps train = flight.last - flight.first;
@@ -534,7 +535,8 @@ FlowChannel::GrowFor(const Flight& flight, Steps now)
         const bool isLate =
             flight.first + m_lead - flight.sent >
             m_latency / 2 + LinuxCubic::GetDelayThreshold(TimeStep(shortest)).GetTimeStep();
-        acked = isLate ? 0 : static_cast<uint32_t>(flight.segments * share);
+        acked = isLate ? std::min(flight.segments, 2 * LinuxCubic::HYSTART_SAMPLES)
+                       : static_cast<uint32_t>(flight.segments * share);
         endsSlowStart = isTrain || isLate;
     }
     if (m_flyingSegments * 2 <= m_window && !m_cubic && !endsSlowStart)

@@ -28,8 +28,6 @@ constexpr double SCALE = 0.4;                         // section 5.1: C [segment
 constexpr double ALPHA = 3 * (1 - BETA) / (1 + BETA); // section 4.3
 constexpr uint32_t SMALLEST = 2;                      // section 4.6 [segments]
 
-constexpr uint32_t HYSTART_SAMPLES = 8; // Linux, tcp_cubic.c, HYSTART_MIN_SAMPLES
-
 /// @return the round trip that the latest acknowledgement has measured (RFC 7323, section 4.1).
 /// Without time stamps, the state has only the smoothed one.
 Time

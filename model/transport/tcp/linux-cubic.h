@@ -65,6 +65,7 @@ class LinuxCubic : public TcpCongestionOps
 {
   public:
     static constexpr uint32_t HYSTART_WINDOW = 16; //!< [segments] hystart_low_window
+    static constexpr uint32_t HYSTART_SAMPLES = 8; //!< of a round trip: HYSTART_MIN_SAMPLES
 
     /// @return how much longer than the shortest round trip another one is on a path that is full
     /// (HYSTART_DELAY_THRESH).

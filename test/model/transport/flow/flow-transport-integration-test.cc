@@ -200,11 +200,13 @@ class Crowding : public MixedNetwork
     }
 
     /// @param packets nodes that have packets, if some have none @param size of the large messages
-    /// [B]; 0: there are none @return how long a small message and its answer take in the mean [s]
-    double Measure(const std::set<uint32_t>& packets, uint32_t size)
+    /// [B]; 0: there are none @param delay of each device's link
+    /// @return how long a small message and its answer take in the mean [s]
+    double Measure(const std::set<uint32_t>& packets, uint32_t size, Time delay)
     {
         auto star = CreateObject<StarTopology>();
         star->SetAttribute("TrunkRate", StringValue("10Mbps"));
+        star->SetAttribute("LinkDelay", TimeValue(delay));
         packets.empty() ? Build(star, 2) : BuildMixed(star, packets);
         Listen();
         m_onAccepted = [](Ptr<MessageChannel> channel) {
@@ -327,13 +329,17 @@ TEST_F(MixedTransportTest, ALongPayloadWithoutPacketsIsNotCopied)
 TEST(MixedTransport, PacketsAndMessagesWaitForEachOther)
 {
     constexpr uint32_t LARGE = 200000; // 160 ms of the link, every 250 ms
-    const double alone = Crowding().Measure({}, 0);
-    const double packets = Crowding().Measure({}, LARGE);
-    ASSERT_GT(packets, 2 * alone);
+    for (const Time& delay : {MilliSeconds(1), MilliSeconds(5), MilliSeconds(12)})
+    {
+        SCOPED_TRACE(delay.As(Time::MS));
+        const double alone = Crowding().Measure({}, 0, delay);
+        const double packets = Crowding().Measure({}, LARGE, delay);
+        ASSERT_GT(packets, 2 * alone);
 
-    const double smallByMessage = Crowding().Measure({0, 1}, LARGE);
-    const double largeByMessage = Crowding().Measure({0, 2}, LARGE);
+        const double smallByMessage = Crowding().Measure({0, 1}, LARGE, delay);
+        const double largeByMessage = Crowding().Measure({0, 2}, LARGE, delay);
 
-    EXPECT_NEAR(smallByMessage / packets, 1, 0.05) << packets;
-    EXPECT_NEAR(largeByMessage / packets, 1, 0.05) << packets;
+        EXPECT_NEAR(smallByMessage / packets, 1, 0.05) << packets;
+        EXPECT_NEAR(largeByMessage / packets, 1, 0.05) << packets;
+    }
 }
