@@ -82,6 +82,12 @@ GetDiagnosticCodes()
             "Messages reach no subscriber, because the bridge does not forward their topic."},
         {Code::TIGHT_MARGIN, "tight-margin",
             "A connection survives an idle timeout only because simulated timers are exact."},
+        {Code::MISSING_UNIT, "missing-unit",
+            "In a list of values, some have a unit and others have none."},
+        {Code::RELATED_SEEDS, "related-seeds",
+            "A sweep varies the seed, although only repetitions are independent draws."},
+        {Code::STORED_SWEEP, "stored-sweep",
+            "A sweep that an earlier release stored may not give the points that it ran."},
     };
     // clang-format on
     return codes;

@@ -63,6 +63,9 @@ enum class DiagnosticCode : uint8_t
     REMOTE_BROKER,
     NOT_BRIDGED,
     TIGHT_MARGIN,
+    MISSING_UNIT,
+    RELATED_SEEDS,
+    STORED_SWEEP,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger
