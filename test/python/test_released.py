@@ -26,7 +26,12 @@ RELEASES = sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz"))
 sys.path.insert(0, str(RELEASED))
 
 
-@pytest.fixture(params=RELEASES)
+def marked(releases):
+    """The releases as parameters. What d1a68f24 left is much like the next one's, so it is in the long suite."""
+    return [pytest.param(name, marks=[pytest.mark.long] if name == "d1a68f24" else []) for name in releases]
+
+
+@pytest.fixture(params=marked(RELEASES))
 def stored(request, tmp_path):
     """What a release left, unpacked."""
     with tarfile.open(RELEASED / request.param / "stored.tar.xz") as archive:
@@ -159,7 +164,8 @@ def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_plac
     assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
 
 
-WITH_STUDIES = pytest.mark.parametrize("stored", ["d7b8fd1f", "d1a68f24"], indirect=True)  # traces, sensitivity, --json
+WITH_STUDIES = pytest.mark.parametrize("stored", marked(["d7b8fd1f", "d1a68f24", "700f59d2"]),
+                                       indirect=True)  # traces, sensitivity, --json
 
 
 def fields_in(value, path=""):
@@ -198,7 +204,7 @@ def test_the_trust_of_a_stored_result_names_the_same_costs(stored):
     assert {cost.title for cost in today.costs} == titles
 
 
-WITH_RECORDS = pytest.mark.parametrize("stored", ["d1a68f24"], indirect=True)  # of iot-ledger-run and explore
+WITH_RECORDS = pytest.mark.parametrize("stored", ["d1a68f24", "700f59d2"], indirect=True)  # iot-ledger-run, explore
 
 
 @WITH_RECORDS
@@ -219,13 +225,14 @@ def test_a_stored_failure_replays_and_explore_goes_on_in_its_folder(stored, monk
     monkeypatch.chdir(stored)
     summary = stored / "explore" / "explore.json"
     then = json.loads(summary.read_text())
-    (failure,) = then["failures"]
+    assert then["failures"]
 
-    assert il.run(failure["file"]).answer.violations == {1: failure["text"]}
+    for failure in then["failures"]:
+        assert il.run(failure["file"]).answer.violations == {1: failure["text"]}
     assert cli.main(["explore", "billing.yaml", "--out", "explore"]) == 1
 
     today = json.loads(summary.read_text())
-    assert "format" not in then and today["format"] == 1 and fields_in(then) <= fields_in(today)
+    assert then.get("format", 1) == today["format"] == 1 and fields_in(then) <= fields_in(today)
 
 
 @pytest.mark.long
@@ -239,20 +246,85 @@ def test_a_trace_is_written_again_with_the_same_fields_and_a_format(stored):
     assert cli.main(["trace", str(stored / "result"), "--id", path.stem.replace("-", ":")]) == 0
 
     today = json.loads(path.read_text())
-    assert "format" not in then["otherData"] and today["otherData"]["format"] == 1
+    assert then["otherData"].get("format", 1) == today["otherData"]["format"] == 1
     assert fields_in(then) <= fields_in(today)
 
 
 @WITH_STUDIES
-def test_a_fitted_profile_without_a_format_is_the_start_of_another_fit(stored):
+def test_a_fitted_profile_with_or_without_a_format_is_the_start_of_another_fit(stored):
     path = stored / "profiles" / "fabric" / "fitted.yaml"
     then = yaml.safe_load(path.read_text())
 
     path.write_text(Profile(path).to_text(numpy.zeros(len(COSTS)), path))
 
     today = yaml.safe_load(path.read_text())
-    assert "format" not in then and today["format"] == 1 and today["factors"] == then["factors"]
+    assert then.get("format", 1) == today["format"] == 1 and today["factors"] == then["factors"]
     assert il.Scenario.load(stored / "sweep.yaml").set("fabric.costs", str(path)).get("fabric.costs") == str(path)
+
+
+WITH_STAGES = pytest.mark.parametrize("stored", ["700f59d2"], indirect=True)  # --precision, and two more sweeps
+PRECISION = ["run", "queue.yaml", "--precision", "1%", "--budget", "1.7s"]  # the command that made them
+
+
+def runs_in(folder):
+    """The manifest of each finished run below a folder, by its path."""
+    return {path: path.read_bytes() for path in folder.glob("**/run*/manifest.json")}
+
+
+@pytest.mark.long
+@WITH_STAGES
+@pytest.mark.parametrize("name, runs", [("precision", 10), ("qos", 2), ("half-done", 2)])
+def test_a_stored_study_is_reported_with_the_rows_of_its_runs(stored, name, runs):
+    tables = sorted((stored / name).glob("0*/run*/telemetry.csv"))
+    latencies = pandas.concat(map(pandas.read_csv, tables))["latency_s"].dropna()
+
+    assert cli.main(["report", str(stored / name)]) == 0
+
+    (report,) = (stored / name).glob("**/report.html")
+    rows = pandas.read_csv(report.with_name("telemetry.csv"))
+    assert rows.groupby(["point", "run"]).ngroups == len(tables) == runs
+    assert sorted(rows["latency_s"].dropna()) == pytest.approx(sorted(latencies))
+
+
+@WITH_STAGES
+def test_a_stored_study_with_precision_has_its_lengthened_runs(stored):
+    rows = il.Result(stored / "precision").telemetry
+
+    sent = rows.groupby("run")["sent_s"]
+    assert len(sent) == 10 and (sent.max() - sent.min()).between(15, 20).all()  # 5 s as written
+
+
+@pytest.mark.long
+@WITH_STAGES
+@pytest.mark.parametrize("name", ["precision", "precision-interrupted"])
+def test_a_stored_study_with_precision_resumes(stored, name, monkeypatch):
+    monkeypatch.chdir(stored)
+    staged = runs_in(stored / name / "stages")
+
+    assert cli.main([*PRECISION, "--keep", "--out", name]) == 0
+
+    assert len(staged) > 10 and staged.keys() <= runs_in(stored / name).keys()
+    assert il.Result(name).telemetry["run"].nunique() >= 10
+
+
+@WITH_STAGES
+@pytest.mark.parametrize("name, runs", [("half-done", 4), ("qos", 2)])
+def test_a_stored_sweep_resumes_with_its_finished_runs(stored, name, runs, quick):
+    finished = runs_in(stored / name)
+
+    result = il.sweep(il.Scenario.load(stored / f"{name}.yaml"), out=stored / name, keep=True)
+
+    assert len(finished) == 2 and finished.items() <= runs_in(stored / name).items()
+    assert result.telemetry.groupby(["point", "run"]).ngroups == runs
+
+
+@WITH_STAGES
+def test_a_stored_sweep_over_qos_loses_messages_only_at_qos_0(stored):
+    rows = il.Result(stored / "qos").telemetry
+
+    loss = (rows["outcome"] != "ok").groupby(rows["qos"]).mean()
+
+    assert loss.to_dict() == {0: 5 / 20, 1: 0}  # the subscriber is down for 5 of 20 s
 
 
 def test_public_tuples_keep_their_length_and_order():
@@ -276,8 +348,9 @@ def test_the_upgrade_steps_name_each_member_that_has_changed():
         assert f"``{line.partition(': ')[0]}``" in steps
 
 
-@pytest.mark.parametrize("program", sorted(RELEASED.glob("*/program.py")), ids=lambda path: path.parent.name)
-def test_programs_work(program, tmp_path):
+@pytest.mark.parametrize("release", marked(RELEASES))
+def test_programs_work(release, tmp_path):
+    program = RELEASED / release / "program.py"
     environment = {**os.environ, "PYTHONPATH": str(Path(il.__file__).parents[1])}
     done = subprocess.run([sys.executable, program, tmp_path], env=environment, capture_output=True, text=True)
     assert (done.returncode, done.stdout) == (0, "done\n"), done.stderr
