@@ -8,6 +8,7 @@ import json
 import pickle
 
 import pytest
+import yaml
 
 import iotledger as il
 from iotledger._parts.answers import Prepared
@@ -75,6 +76,34 @@ def test_a_tuple_is_immutable_and_refuses_unknown_fields(kind, items, extras):
             delattr(made, name)
     with pytest.raises(ValueError, match="unknown"):
         made._replace(unknown=1)
+
+
+@EACH_TUPLE
+def test_the_indexes_and_names_of_an_earlier_release_find_the_attributes(kind, items, extras):
+    made = kind(*items, **extras)
+    fields = made._asdict()
+
+    for index, (name, value) in enumerate(extras.items(), len(items)):
+        assert made[index] == fields[name] == fields.get(name) == value
+        assert pickle.loads(pickle.dumps(fields))[name] == value
+
+
+@EACH_TUPLE
+def test_all_other_uses_see_only_the_items(kind, items, extras):
+    made = kind(*items, **extras)
+    fields = made._asdict()
+
+    assert (len(made), made[-1], made[1:], made[0]) == (len(items), items[-1], items[1:], items[0])
+    assert tuple(made) == items and tuple(reversed(made)) == items[::-1]
+    plain = dict(zip(kind._fields, items))
+    assert fields == plain and repr(fields) == repr(plain) and not extras.keys() & fields
+    assert yaml.safe_dump(fields) == yaml.dump(fields) == yaml.dump(plain)
+    assert fields.get("unknown", 3) == 3
+    with pytest.raises(KeyError, match="unknown"):
+        fields["unknown"]
+    for index in (len(kind.__match_args__), -len(items) - 1):
+        with pytest.raises(IndexError):
+            made[index]
 
 
 def test_patterns_and_repr_have_all_fields():
