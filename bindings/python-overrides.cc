@@ -16,6 +16,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/sweep-warnings.h"
 
 #include <pybind11/stl.h>
 
@@ -71,6 +72,18 @@ BindQuantities(py::module_& module)
         },
         py::arg("text"),
         "Any quantity, such as 5ms, 3 mA or 10 years; None if the text is none.");
+    module.def(
+        "find_missing_unit",
+        [](const std::string& key,
+           const std::vector<std::string>& values,
+           const std::string& source) {
+            const Ns3Lock lock;
+            return FindMissingUnit(key, values, {source, 0});
+        },
+        py::arg("key"),
+        py::arg("values"),
+        py::arg("source"),
+        "The warning about a list such as 10,50,100KB; None if it needs none.");
 }
 
 std::optional<double>

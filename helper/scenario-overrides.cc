@@ -16,6 +16,7 @@
 #include "ns3/secret-keys.h"
 
 #include <algorithm>
+#include <string_view>
 
 namespace ns3
 {
@@ -23,6 +24,93 @@ namespace iotledger
 {
 namespace
 {
+
+/// @return the parts of a text between those commas that no quotes, brackets or braces enclose.
+std::vector<std::string>
+SplitAtOuterCommas(const std::string& text)
+{
+    std::vector<std::size_t> commas;
+    std::vector<std::size_t> opened; // for each open bracket, the number of commas before it
+    char quote = 0;                  // that is open
+    char previous = ',';             // the last sign that is no space
+    for (std::size_t at = 0; at < text.size(); ++at)
+    {
+        const char sign = text[at];
+        if (quote != 0)
+        {
+            const bool isEscape =
+                quote == '"' ? sign == '\\' : text.compare(at, 2, "''") == 0; // YAML 1.2, 7.3
+            if (isEscape)
+            {
+                ++at;
+            }
+            else if (sign == quote)
+            {
+                quote = 0;
+            }
+        }
+        else if ((sign == '"' || sign == '\'') &&
+                 std::string_view(",:[{").find(previous) != std::string_view::npos)
+        {
+            quote = sign;
+        }
+        else if (sign == '[' || sign == '{')
+        {
+            opened.push_back(commas.size());
+        }
+        else if ((sign == ']' || sign == '}') && !opened.empty())
+        {
+            commas.resize(opened.back());
+            opened.pop_back();
+        }
+        else if (sign == ',')
+        {
+            commas.push_back(at);
+        }
+        previous = sign == ' ' ? previous : sign;
+    }
+    commas.push_back(text.size());
+    std::vector<std::string> parts;
+    std::size_t begin = 0;
+    for (const auto end : commas)
+    {
+        parts.push_back(text.substr(begin, end - begin));
+        begin = end + 1;
+    }
+    return parts;
+}
+
+/// Reads the values of an axis. Within brackets, YAML refuses some texts that it takes alone, such
+/// as a/{node}. Each value of such a list is read alone. @throws ScenarioError
+ScenarioValue
+ReadAxisValues(const std::string& yaml, const ScenarioLocation& location, const std::string& key)
+{
+    try
+    {
+        return ReadScenarioYaml(yaml, location, key);
+    }
+    catch (const ScenarioError& error)
+    {
+        const bool isList = yaml.size() > 1 && yaml.front() == '[' && yaml.back() == ']';
+        if (!isList || error.GetDiagnostics().front().code != DiagnosticCode::INVALID_SYNTAX)
+        {
+            throw;
+        }
+    }
+    auto texts = SplitAtOuterCommas(yaml.substr(1, yaml.size() - 2));
+    if (texts.back().find_first_not_of(' ') == std::string::npos) // a comma may end a list
+    {
+        texts.pop_back();
+    }
+    ScenarioValue list;
+    list.kind = ScenarioValue::Kind::LIST;
+    list.location = location;
+    for (const auto& text : texts)
+    {
+        list.items.push_back(ReadScenarioYaml(text, location, key));
+    }
+    return list;
+}
 
 /// Applies one override. Arguments and result are those of KeyEditor::Set. @throws ScenarioError
 std::optional<std::string>
@@ -42,12 +130,13 @@ ApplyOverride(const ScenarioOverride& change,
     {
         throw ScenarioError(location, key, "a key that can be set", key);
     }
-    const auto value = ReadScenarioYaml(*change.yaml, location, key);
     if (key != "sweep" && IsWithin(key, "sweep")) // the rest is one axis, dots included
     {
-        editor.SetAxis({key.substr(key.find('.') + 1), location, value});
+        const auto values = ReadAxisValues(*change.yaml, location, key);
+        editor.SetAxis({key.substr(key.find('.') + 1), location, values});
         return key;
     }
+    const auto value = ReadScenarioYaml(*change.yaml, location, key);
     if (change.isDefault && written.FindPath(key))
     {
         return key;

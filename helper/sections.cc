@@ -8,6 +8,7 @@
 #include "ns3/fabric-keys.h"
 #include "ns3/name-list.h"
 #include "ns3/needed-components.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
 #include <map>
@@ -46,7 +47,25 @@ SectionDescription DescribeExplore();
 namespace
 {
 
-const Section SCENARIO_SECTION("scenario");
+/// Checks the keys that belong to no section.
+class TopLevelSection : public Section
+{
+  public:
+    using Section::Section;
+
+    void Check(ScenarioPoint& point) const override
+    {
+        if (point.Find("budget") && (!point.Find("precision") || point.GetNumber("precision") == 0))
+        {
+            point.Warn(DiagnosticCode::NO_EFFECT,
+                       "budget",
+                       "no effect without precision",
+                       "add --precision 5%, or the key precision");
+        }
+    }
+};
+
+const TopLevelSection SCENARIO_SECTION("scenario");
 
 /// @return the keys that belong to no section. @param others all sections
 SectionDescription
@@ -100,7 +119,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "text such as 'overcharged: 25 kWh billed'. The exit code is then 1. The value none "
             "removes a check inherited from an included file.")
             .WithChoices({"none"}).OrOwn("check").Optional().NotSwept(),
-        Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
+        Own("seed", Form::COUNT, "1",
+            "Seed of all random number streams. The numbers of different seeds are related; for "
+            "independent draws, use sweep.repetitions.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. Default: "
             "one day. If the scenario's durations (such as traffic.duration), timeouts and latest "

@@ -343,7 +343,10 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
     {
         check(last);
     }
-    return warnings.Get();
+    auto found = ReviewAxes(sweep);
+    const auto ofPoints = warnings.Get();
+    found.insert(found.end(), ofPoints.begin(), ofPoints.end());
+    return found;
 }
 
 void

@@ -7,6 +7,11 @@
 #include "sweep-warnings.h"
 
 #include "ns3/diagnostic-code.h"
+#include "ns3/key-editor.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/scenario-schema.h"
+
+#include <algorithm>
 
 namespace ns3
 {
@@ -40,6 +45,99 @@ GetMostDoubts(DiagnosticCode code)
 }
 
 const std::string SWEEP = "sweep.";
+
+using Quantities = std::vector<quantity::Quantity>;
+
+bool
+HasUnitSymbol(const quantity::Quantity& value)
+{
+    return !value.symbol.empty();
+}
+
+/// @return the values, where each bare number but 0 has the next unit in the list, or else the
+/// last.
+/// @param values of which at least one has a unit
+Quantities
+ShareUnits(Quantities values)
+{
+    auto neighbor = *std::find_if(values.rbegin(), values.rend(), HasUnitSymbol);
+    for (auto value = values.rbegin(); value != values.rend(); ++value)
+    {
+        if (HasUnitSymbol(*value))
+        {
+            neighbor = *value;
+        }
+        else if (value->number != 0)
+        {
+            value->symbol = neighbor.symbol;
+            value->unit = neighbor.unit;
+        }
+    }
+    return values;
+}
+
+/// @return whether the values rise, or fall, from the first to the last.
+bool
+AreInOrder(const Quantities& values)
+{
+    const auto isLess = [](const quantity::Quantity& a, const quantity::Quantity& b) {
+        return a.number * a.unit->factor < b.number * b.unit->factor;
+    };
+    return std::is_sorted(values.begin(), values.end(), isLess) ||
+           std::is_sorted(values.rbegin(), values.rend(), isLess);
+}
+
+std::string
+WriteQuantity(const quantity::Quantity& value)
+{
+    return std::string(value.digits).append(value.symbol);
+}
+
+/// @return the values as --sweep takes them; of a long list, only the first ones.
+std::string
+WriteQuantities(const Quantities& values)
+{
+    constexpr std::size_t MOST_VALUES = 20;
+    std::string text;
+    for (std::size_t i = 0; i < std::min(values.size(), MOST_VALUES); ++i)
+    {
+        text += (i == 0 ? "" : ",") + WriteQuantity(values[i]);
+    }
+    return values.size() > MOST_VALUES ? text + ",..." : text;
+}
+
+/// @param key null: the schema does not know it @param shared a bare number, with a neighbor's unit
+std::string
+ExplainBareNumber(const ScenarioKey* key, const quantity::Quantity& shared)
+{
+    const std::string digits(shared.digits);
+    const std::string start = digits + " has no unit, so it ";
+    const auto form = key ? key->GetForm() : ScenarioForm::TEXT;
+    if (form == ScenarioForm::SIZE)
+    {
+        return start + "means " + digits + "B";
+    }
+    const auto percent = quantity::ParseNumber(digits + "e2"); // a product would be rounded
+    if (form == ScenarioForm::NUMBER && percent)
+    {
+        return start + "means " + quantity::FormatNumber(*percent) + "%";
+    }
+    return start + "does not mean " + WriteQuantity(shared);
+}
+
+/// ns-3 sets all six state words of its generator (L'Ecuyer's MRG32k3a), which is linear, to the
+/// seed. It promises independence only between run numbers (ns-3 manual, Random Variables).
+Diagnostic
+WarnOfRelatedSeeds(const ScenarioValue& seeds)
+{
+    const auto count = std::to_string(seeds.items.size());
+    return Diagnostic::Because(DiagnosticCode::RELATED_SEEDS,
+                               seeds.location,
+                               SWEEP + "seed",
+                               "the random numbers of different seeds are related",
+                               "for independent draws, use repetitions (sweep.repetitions: " +
+                                   count + ", or --sweep repetitions=" + count + ")");
+}
 
 } // namespace
 
@@ -131,6 +229,66 @@ SweepWarnings::Get() const
         }
     }
     return chosen;
+}
+
+std::optional<Diagnostic>
+FindMissingUnit(const std::string& key,
+                const std::vector<std::string>& values,
+                const ScenarioLocation& location)
+{
+    const auto* known = ScenarioSchema::Find(ToSchemaName(key));
+    Quantities written;
+    for (const auto& text : values)
+    {
+        if (const auto value = quantity::Parse(text); value && value->unit)
+        {
+            written.push_back(*value);
+        }
+    }
+    const auto units = std::count_if(written.begin(), written.end(), HasUnitSymbol);
+    if (units == 0 || (known && known->IsSecret()))
+    {
+        return std::nullopt;
+    }
+    const auto shared = ShareUnits(written);
+    const auto isSame = [](const quantity::Quantity& a, const quantity::Quantity& b) {
+        return a.unit->factor == b.unit->factor;
+    };
+    const auto changed = std::mismatch(shared.begin(), shared.end(), written.begin(), isSame).first;
+    if (changed == shared.end() || (units > 1 && AreInOrder(written) && !AreInOrder(shared)))
+    {
+        return std::nullopt;
+    }
+    return Diagnostic::Because(DiagnosticCode::MISSING_UNIT,
+                               location,
+                               key,
+                               ExplainBareNumber(known, *changed),
+                               "did you mean " + WriteQuantities(shared) + "?");
+}
+
+std::vector<Diagnostic>
+ReviewAxes(const ScenarioValue& sweep)
+{
+    std::vector<Diagnostic> warnings;
+    for (const auto& axis : sweep.entries)
+    {
+        std::vector<std::string> values;
+        values.reserve(axis.value.items.size());
+        for (const auto& value : axis.value.items)
+        {
+            values.push_back(value.text);
+        }
+        if (auto warning = FindMissingUnit(axis.key, values, axis.value.location))
+        {
+            warning->key = SWEEP + axis.key;
+            warnings.push_back(*warning);
+        }
+        if (axis.key == "seed" && values.size() > 1)
+        {
+            warnings.push_back(WarnOfRelatedSeeds(axis.value));
+        }
+    }
+    return warnings;
 }
 
 } // namespace iotledger

@@ -7,9 +7,10 @@
 #ifndef SWEEP_WARNINGS_H
 #define SWEEP_WARNINGS_H
 
-#include "ns3/scenario-error.h"
+#include "ns3/scenario-value.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -60,6 +61,24 @@ class SweepWarnings
     std::vector<Seen> m_seen;
     std::map<Identity, std::size_t> m_indices; //!< in m_seen
 };
+
+/**
+ * @ingroup iot-ledger
+ * Finds the numbers in a list that may be meant to share a neighbor's unit, as in `10,50,100KB`.
+ *
+ * A number is beyond doubt if it is 0, or if that unit would not change it: `10,50B`. So are all
+ * numbers of a list that has several units and is in order only as written: `512,1KB,2KB`.
+ *
+ * @param key in full, whose values these are
+ * @return a warning with the corrected list; nothing if no number is in doubt, or the key is secret
+ */
+std::optional<Diagnostic> FindMissingUnit(const std::string& key,
+                                          const std::vector<std::string>& values,
+                                          const ScenarioLocation& location);
+
+/// @return the warnings about the axes of a `sweep:` as such, whatever their points are.
+/// @ingroup iot-ledger
+std::vector<Diagnostic> ReviewAxes(const ScenarioValue& sweep);
 
 } // namespace iotledger
 } // namespace ns3

@@ -33,6 +33,8 @@ DAY, YEAR = 86400.0, 365.25 * 86400  # [s]
 
 PLAIN_BASES = ("", "s", "bit/s", "B")  # base units of the keys that are a number, a time, a rate or a size
 ENDINGS = {"s": "s", "bit/s": "bps", "B": "bytes", "d": "d"}  # of columns, by base unit
+FRACTION = "fraction"  # ends the column that has 0.05 for 5%
+NULLS = ("~", "null", "Null", "NULL")  # YAML 1.2, 10.3.2
 ASKING = ("question", "answer", "require", "explore", "precision", "budget")  # keys that say what is asked of the results
 ASKING_LINES = re.compile(rf"^(?:{'|'.join(ASKING)}):.*\n(?:[ -].*\n)*", re.MULTILINE)  # in a resolved scenario
 
@@ -89,6 +91,35 @@ def as_text_cell(cell: str) -> str:
     return f"'{cell}" if is_formula else cell
 
 
+def unquoted(text: str) -> str:
+    """A swept value as `--set` takes it: `5%`, which a list in YAML has as `"5%"`.
+
+    A text keeps its quotes if it would be another value without them, or a formula in a spreadsheet.
+    """
+    if not text.startswith('"'):
+        return text
+    try:
+        inner = yaml_texts(text)
+        is_plain = yaml_texts(inner) == inner and inner not in NULLS
+    except yaml.YAMLError:
+        return text
+    return inner if is_plain and inner.isprintable() and as_text_cell(inner) == inner else text
+
+
+def _numeric_ending(texts: Sequence[str]) -> str | None:
+    """The ending of the column with the numbers of a swept key; None unless they are quantities of one kind.
+
+    A bare number is in the base unit of the others.
+    """
+    quantities = [parse_quantity(text) for text in texts]
+    if not all(quantities):
+        return None
+    units = {unit for _, unit in filter(None, quantities) if unit}
+    if not units:
+        return FRACTION if any("%" in text for text in texts) else None
+    return ENDINGS.get(units.pop()) if len(units) == 1 else None
+
+
 def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
     """The swept values of each point as tables have them, by column.
 
@@ -97,13 +128,11 @@ def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
     """
     found: dict[int, dict[str, str]] = {point.number: {} for point in points}
     for key in points[0].values if points else ():
-        quantities = {point.number: parse_quantity(point.values[key]) for point in points}
-        units = {quantity[1] if quantity else None for quantity in quantities.values()}
-        ending = ENDINGS.get(units.pop()) if len(units) == 1 else None
+        ending = _numeric_ending([point.values[key] for point in points])
         for point in points:
-            found[point.number][key] = point.values[key]
+            found[point.number][key] = unquoted(point.values[key])
             if ending:
-                found[point.number][f"{key}_{ending}"] = f"{quantities[point.number][0]:.12g}"
+                found[point.number][f"{key}_{ending}"] = f"{parse_quantity(point.values[key])[0]:.12g}"
     return found
 
 
@@ -177,7 +206,7 @@ def _name_by_entry(key: str) -> str:
 def short_label(text: str) -> str:
     """A swept value as tables and plots show it: a long list by its length, a long map by its name or type."""
     if len(text) <= MAX_SHOWN or not text.startswith(("[", "{")):
-        return text
+        return unquoted(text)
     value = yaml.load(text, yaml.BaseLoader)
     if isinstance(value, list) and len(value) == 1 and isinstance(value[0], dict):
         value = value[0]

@@ -80,6 +80,7 @@ def _read(options: argparse.Namespace) -> Any:
 def _describe(scenario: Any, points: Any, jobs: int) -> None:
     from .._base import passwords
     from .._base.heading import read_heading
+    from .._base.points import unquoted
     from .._base.progress import LONG_SECONDS
     from .._base.text import clipped, noun, print_table
     from .._runs import speedups
@@ -98,7 +99,7 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more groups of nodes")
     for axis in scenario.axes:
-        values = ", ".join(passwords.hide(value, axis.key) for value in axis.values)
+        values = ", ".join(unquoted(passwords.hide(value, axis.key)) for value in axis.values)
         print(f"sweep: {axis.key}: {clipped(values)}")
     effort = Effort.of(scenario, points)
     product = (

@@ -6,10 +6,10 @@
 from __future__ import annotations
 
 import re
-from typing import Any, Iterator, Mapping, NamedTuple
+from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base import passwords
-from .._base.points import ASKING, parse_quantity, yaml_text, yaml_value
+from .._base.points import ASKING, parse_quantity, unquoted, yaml_text, yaml_value
 from .._store.inputs import PART
 from .._store.stored import FORMAT, flat
 
@@ -31,6 +31,10 @@ class Side(NamedTuple):
             key: list(dict.fromkeys(values[key] for values in self.points.values()))
             for key in next(iter(self.points.values()))
         }
+
+    def seed(self, point: int) -> int:
+        """Return the seed of a point's runs."""
+        return int(float(self.points[point].get("seed", self.manifest.get("seed", 1))))
 
     def fixed(self, key: str) -> str:
         """What the scenario says of a key that it does not sweep."""
@@ -129,7 +133,7 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
     for point in b.points:
         at.setdefault(place(b, point), []).append(point)
     pairs = [
-        Pair(point, other, {key: {**b.points[other], **values}[key] for key in keys})
+        Pair(point, other, {key: unquoted({**b.points[other], **values}[key]) for key in keys})
         for point, values in a.points.items()
         for other in at.get(place(a, point), ())
     ]
@@ -157,6 +161,22 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
                 f"{len(side.points)} points of {side.letter}."
             )
     return pairs, notes
+
+
+def describe_related_seeds(a: Side, b: Side, pairs: Sequence[Pair]) -> list[str]:
+    """Return a warning if the points of a pair have different seeds.
+
+    Welch's test needs independent samples, and ns-3 promises these only for different run numbers.
+    """
+    for pair in pairs:
+        first, second = a.seed(pair.a), b.seed(pair.b)
+        if first != second:
+            return [
+                f"the seeds differ ({first} in A, {second} in B), and the random numbers of "
+                "different seeds are related, so the tests may be wrong; for independent draws, "
+                "use one seed and repetitions (sweep.repetitions, or --sweep repetitions=N)"
+            ]
+    return []
 
 
 def _names_copies(a: Side, b: Side, key: str) -> bool:

@@ -13,6 +13,7 @@ from typing import IO, Iterable, Mapping
 import pandas as pd
 
 from .._base import described, interrupts
+from .._base.points import unquoted
 
 # What people name or say, in the sections' tables and in summary.csv. In the other columns are numbers, or words
 # that only we write.
@@ -29,7 +30,7 @@ def texts_of(points: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
 
     @param points swept key to value, of each
     """
-    odd = {key for values in points for key, value in values.items() if ODD.fullmatch(value)}
+    odd = {key for values in points for key, value in values.items() if ODD.fullmatch(unquoted(value))}
     return TEXTS + (tuple(sorted(odd & _text_keys())) if odd else ())
 
 
