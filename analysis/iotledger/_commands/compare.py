@@ -88,10 +88,6 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         trust={side: trust.to_dict() for side, trust in zip("ab", found.trust)},
     )
     if isinstance(found, MeasuredComparison):
-        fields.update(
-            simulated=str(found.a.folder),
-            measured=str(found.path),
-            point=found.point,
-            warnings=found.warnings,
-        )
+        fields.update(simulated=str(found.a.folder), measured=str(found.path), point=found.point)
+    fields.update(warnings=found.warnings)
     return DONE

@@ -62,7 +62,7 @@ class Comparison:
     has no interval. `p_value` is that of the row by itself.
 
     `differences` lists the keys whose values differ between the scenarios. `notes` explains how
-    points were matched.
+    points were matched. `warnings` says if their seeds differ.
     """
 
     def __init__(self, a: Result, b: Result) -> None:
@@ -76,19 +76,22 @@ class Comparison:
             pairs, self.notes = pairing.match(*sides)
             self._pairs = pairs
             self._keys = list(pairs[0].values)
-            self.table: pd.DataFrame = self._make_table(pairs)
+            self.table: pd.DataFrame = self._make_table(sides[0], sides[1], pairs)
         except ValueError as error:
             raise ValueError(f"{a.folder} (A) and {b.folder} (B): {error}") from None
         self.differences: dict[str, tuple[str, str]] = pairing.differences(
             sides[0], sides[1], pairs[0].values
         )
+        self.warnings = pairing.describe_related_seeds(sides[0], sides[1], pairs)
 
-    def _make_table(self, pairs: Sequence[pairing.Pair]) -> pd.DataFrame:
+    def _make_table(
+        self, side_a: pairing.Side, side_b: pairing.Side, pairs: Sequence[pairing.Pair]
+    ) -> pd.DataFrame:
         first, second = self.a._evaluator.samples, self.b._evaluator.samples
         names_a, names_b = _names_by_point(first), _names_by_point(second)
-        is_paired = self.a.manifest.get("seed") == self.b.manifest.get("seed")
         rows = []
         for pair in pairs:
+            is_paired = side_a.seed(pair.a) == side_b.seed(pair.b)
             for name in {**names_a.get(pair.a, {}), **names_b.get(pair.b, {})}:
                 for statistic in STATISTICS:
                     a = _evaluate(first, *name, statistic, pair.a)
@@ -234,6 +237,7 @@ class Comparison:
         """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns
         its path.
         """
+        from .._figures.report_page import sentence
         from . import comparison_report
 
         quantity, statistic = _listed(quantity), _listed(statistic)
@@ -246,7 +250,7 @@ class Comparison:
             rows,
             self._keys,
             self.differences,
-            self.notes,
+            [*self.notes, *map(sentence, self.warnings)],
             self.trust,
             self.answer(quantity, statistic),
         )
@@ -271,6 +275,7 @@ class Comparison:
             notebook.paragraph(" ".join(answer.said)),
             notebook.table(["key", "A", "B"], differences, text_columns=3),
             *map(notebook.paragraph, self.notes),
+            *(notebook.paragraph(warning, "warning") for warning in self.warnings),
             notebook.table(*comparison_text.table_of(rows, self._keys), len(self._keys) + 1),
             *(
                 notebook.paragraph(text, "trust")
