@@ -69,8 +69,8 @@ def test_a_cheaper_cost_never_lowers_the_throughput(cost):
 
 @pytest.mark.long
 def test_the_search_for_cheaper_costs_finds_a_cliff_at_the_default(monkeypatch):
-    def throughput(scenario, cost, value):
-        return (37.4 if value == "16612ns" else 25.8) + scenario["seed"] / 1000
+    def throughput(scenario, cost, value, run):
+        return (37.4 if value == "16612ns" else 25.8) + run / 1000
 
     monkeypatch.setattr(cheaper, "find_throughput", throughput)
 

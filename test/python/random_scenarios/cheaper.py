@@ -28,7 +28,7 @@ from iotledger._base.points import parse_quantity
 from . import values
 
 MARGIN = 0.02  # of a throughput: another order of events changes how a burst ends
-SEEDS = range(1, 9)  # with which a suspicion is tested
+RUNS = range(2, 10)  # the run numbers that test a suspicion, which run 1 has raised
 SIGNIFICANCE = 0.001
 INSTEAD_OF_ZERO = 1e-3  # [s]
 
@@ -93,7 +93,7 @@ def draw_scenario(cost, source):
     return scenario
 
 
-def find_throughput(scenario, cost, value):
+def find_throughput(scenario, cost, value, run=1):
     """Return the operations of the burst, divided by the time that they take."""
     with tempfile.TemporaryDirectory() as folder:
         change = {cost.replace("*", "peer"): value}
@@ -103,7 +103,7 @@ def find_throughput(scenario, cost, value):
             path = Path(folder) / "broker.yaml"
             path.write_text(yaml.safe_dump(profile), encoding="utf-8")
             change = {"mqtt.profile": str(path)}
-        result = il.run({**scenario, **change})
+        result = il.run({**scenario, **change}, run)
     if "traffic" in scenario:
         rows, start = result.telemetry, "sent_s"
     elif "workload" in scenario:
@@ -125,14 +125,14 @@ def find_fault(number):
     ordered = sorted({default * source.uniform(0.2, 0.9), default, near, higher})
 
     @functools.cache
-    def throughput(value, seed):
+    def throughput(value, run):
         digits = 0 if "." in cost else 6  # the time of a key is in whole nanoseconds
         written = f"{value * 1e9:.{digits}f}ns" if unit else value
-        return find_throughput({**scenario, "seed": seed}, cost, written)
+        return find_throughput(scenario, cost, written, run)
 
     for value, other in [*itertools.combinations(ordered, 2), (near, default)]:
-        if throughput(value, scenario["seed"]) < (1 - MARGIN) * throughput(other, scenario["seed"]):
-            ratios = [throughput(value, seed) / throughput(other, seed) for seed in SEEDS]
+        if throughput(value, 1) < (1 - MARGIN) * throughput(other, 1):
+            ratios = [throughput(value, run) / throughput(other, run) for run in RUNS]
             if stats.ttest_1samp(ratios, 1 - MARGIN, alternative="less").pvalue < SIGNIFICANCE:
                 return f"{cost} {value} gives {ratios} times the throughput of {other}: {scenario}"
     return ""

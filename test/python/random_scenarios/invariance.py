@@ -26,6 +26,7 @@ MARGIN, NARROW_MARGIN = 2.0, 1.1
 LEAST_LOSS = 0.05  # the bound on a loss that is 0
 SENSITIVE = 0.5  # utilization above which one more node really may double the waits
 LONGER = 4
+REFERENCE_RUN = 1_000_000  # a run number that `precision` never reaches
 TERMS = (
     "mean latency",
     "median latency",
@@ -110,8 +111,8 @@ def draw(source: random.Random) -> Steady:
     )
 
 
-def _run(settings: Settings) -> il.Result:
-    return il.run(il.Scenario.parse(to_yaml(settings)))
+def _run(settings: Settings, run: int = 1) -> il.Result:
+    return il.run(il.Scenario.parse(to_yaml(settings)), run)
 
 
 def _check(result: il.Result, condition: str) -> gate.Check:
@@ -137,9 +138,9 @@ def _conditions(result: il.Result, margin: float) -> Iterator[str]:
                 yield f"{term} < {bound:.12f}{unit}"
 
 
-def find_changed_verdicts(steady: Steady, sampling: str) -> Iterator[str]:
+def find_changed_verdicts(steady: Steady, sampling: str, run: int = 1) -> Iterator[str]:
     """Yield each verdict that is not called unreliable, and that an irrelevant change reverses."""
-    first = _run(steady.settings())
+    first = _run(steady.settings(), run)
     changes = {
         "a longer run": (replace(steady, duration=LONGER * steady.duration), MARGIN),
         "another sampling interval": (replace(steady, sampling=sampling), NARROW_MARGIN),
@@ -148,7 +149,7 @@ def find_changed_verdicts(steady: Steady, sampling: str) -> Iterator[str]:
     if not any(_value(first, term) > SENSITIVE for term in ("core", "link")):
         changes["one more node"] = replace(steady, nodes=steady.nodes + 1), MARGIN
     for change, (changed, margin) in changes.items():
-        second = _run(changed.settings())
+        second = _run(changed.settings(), run)
         for condition in _conditions(first, margin):
             before, after = _check(first, condition), _check(second, condition)
             if before.passed != after.passed and not before.caveat:
@@ -159,9 +160,9 @@ def find_changed_verdicts(steady: Steady, sampling: str) -> Iterator[str]:
 
 
 def find_wrong_decisions(steady: Steady, term: str) -> Iterator[str]:
-    """Yield each verdict of `precision` that one long run with another seed clearly contradicts."""
-    longer = replace(steady, seed=steady.seed + 1, duration=LONGER**2 * steady.duration)
-    reference = _run(longer.settings())
+    """Yield each verdict of `precision` that one long, independent run clearly contradicts."""
+    longer = replace(steady, duration=LONGER**2 * steady.duration)
+    reference = _run(longer.settings(), REFERENCE_RUN)
     for condition in _conditions(reference, MARGIN):
         expected = _check(reference, condition)
         if condition.startswith(term) and not expected.caveat:
@@ -211,8 +212,8 @@ def find_faults(number: int) -> list[str]:
     sampling = source.choice(("100ms", "7s", "1000s"))
     faults = list(find_changed_verdicts(steady, sampling))
     if faults and steady.is_random:
-        # A caveat covers chance with 95 % confidence, so an unlucky seed alone is no fault.
-        if not any(find_changed_verdicts(replace(steady, seed=steady.seed + 1), sampling)):
+        # A caveat covers chance with 95 % confidence, so an unlucky run alone is no fault.
+        if not any(find_changed_verdicts(steady, sampling, run=2)):
             faults = []
     if not steady.is_ledger:
         fault = {
