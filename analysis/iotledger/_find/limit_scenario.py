@@ -23,7 +23,6 @@ CRYPTO, FIDELITY, DURATION = "crypto.execution", "network.fidelity", "traffic.du
 # in its place.
 WHOLE_CHECK, PARTIAL_CHECK = 30.0, 10.0
 PACKET_STRETCH = 4.0  # times the length of a quick trial, for a check of its fidelity
-SEED_STEP, SEEDS = 1_000_000, 2**31  # fresh seeds are far from those that a user tries next
 LATEST_END = 0.95  # of a searched fault, as a share of the load's length
 
 
@@ -55,6 +54,7 @@ class Variant(NamedTuple):
     extended: Mapping[
         str, str
     ] = {}  # durations that are too short as written to tell a battery life with this value
+    run: int = 1  # its run number
 
     @property
     def is_as_written(self) -> bool:
@@ -68,11 +68,9 @@ class Variant(NamedTuple):
         """Its loads, and what limits them."""
         return self.scenario.core.outline
 
-    def with_fresh_seed(self, number: int) -> Variant:
-        """The same with a seed that the search has not used. @param number of that seed, from 1"""
-        seed = (self.scenario.core.seed + number * SEED_STEP) % SEEDS + 1
-        label = "-".join(filter(None, [self.label, f"seed{seed}"]))
-        return self._replace(scenario=self.scenario.copy().set("seed", seed), label=label)
+    def with_run(self, run: int) -> Variant:
+        """The same with another run number, and so with independent random numbers."""
+        return self._replace(run=run, label="-".join(filter(None, [self.label, f"run{run}"])))
 
     def with_settings(self, settings: Mapping[str, Any], label: str) -> Variant:
         """The same with further keys set. @throws ScenarioError if they do not fit"""

@@ -8,7 +8,7 @@ from __future__ import annotations
 import contextlib
 import math
 import warnings
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import Callable, Sequence
@@ -146,13 +146,14 @@ class Runner:
         """Each is a sweep of one point, so that a run that is there is kept."""
         plans = []
         for variant in variants:
-            scenario = variant.scenario.copy().set("sweep", None)
+            scenario = variant.scenario.copy().set("sweep", {"repetitions": variant.run})
             name = file_name(
                 f"{self.key.write(variant.value)}{variant.label and f'-{variant.label}'}"
             )
-            plans.append(
-                sweeps.make_plan(scenario.core, self.out / "tries" / name, objects=scenario.objects)
-            )
+            folder = self.out / "tries" / name
+            plan = sweeps.make_plan(scenario.core, folder, objects=scenario.objects)
+            costs = {task: cost for task, cost in plan.costs.items() if task.run == variant.run}
+            plans.append(replace(plan, costs=costs))
             self._check_inputs(plans[-1], values)
         with contextlib.ExitStack() as locks:
             for plan in plans:
@@ -259,4 +260,4 @@ class Runner:
 
 
 def _identify(variant: Variant) -> tuple[float, str, int]:
-    return variant.value, repr(sorted(variant.changes.items())), variant.scenario.core.seed
+    return variant.value, repr(sorted(variant.changes.items())), variant.run

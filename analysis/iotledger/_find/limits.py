@@ -52,7 +52,7 @@ if TYPE_CHECKING:
 NOT_MONOTONIC = 2.0  # factor by which a value may improve under more load by chance; our choice
 MOST_TRIES = 10
 RANGE_STEP = 1.2  # the factor from the limit at which the ends of its range are sought; our choice
-FRESH_SEEDS = 2  # that confirm a limit, in addition to the scenario's own
+FURTHER_RUNS = (2, 3)  # the run numbers that confirm a limit; the search itself uses run 1
 TABLE = "limit.csv"
 RATE_LIMIT = "mqtt.rateLimit."
 LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected CPU time [s]
@@ -88,8 +88,8 @@ class Limit:
     text: str = field(repr=False)
     """The output of the command `find`, without the entry for `trust`."""
     confirmed: bool = False
-    """Whether the unmodified scenario met the condition with `value`, and fresh seeds agreed. If
-    not, `text` says why."""
+    """Whether the unmodified scenario met the condition with `value`, and two further repetitions
+    agreed. If not, `text` says why."""
     groups: Mapping[str, float] = field(default_factory=dict)
     """If the key stands for several groups or entries: the value of each at the limit, by its own
     key."""
@@ -249,8 +249,8 @@ class Search:
     def _decide_value(self, value: float, runner: Runner) -> Trial:
         checks = self._variants.checks(value, lambda variant: runner.expect(variant).seconds)
         closest = max(checks, key=lambda variant: variant.is_as_written)
-        variant = closest._replace(label="precise").with_fresh_seed(1)
-        variant.scenario.set("require", self._condition)
+        asked = closest.scenario.copy().set("require", self._condition)
+        variant = closest._replace(scenario=asked, label="precise")
         trial = runner.decide(variant)
         self._note(_Verdict(trial, [variant]), runner)
         return trial
@@ -363,9 +363,9 @@ class Search:
             )
 
     def _refute(self, best: Trial, runner: Runner) -> int:
-        """Repeats a limit with fresh seeds, as a search favors luck. @return the failures"""
-        fresh = [best.variant.with_fresh_seed(number + 1) for number in range(FRESH_SEEDS)]
-        trials = runner.run(fresh, f"checking {{}} with {FRESH_SEEDS} fresh seeds")
+        """Repeats a limit with other run numbers, as a search favors luck. @return the failures"""
+        further = [best.variant.with_run(run) for run in FURTHER_RUNS]
+        trials = runner.run(further, f"checking {{}} in {len(further)} further repetitions")
         failures = sum(not trial.holds for trial in trials)
         if failures:
             verdict = self._verdicts[best.value]
@@ -545,7 +545,8 @@ class Search:
         is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
         if best and is_limit and not self._precision and (failures := self._refute(best, runner)):
             value = self.key.write(best.value)
-            check = f"not confirmed: {value} fails with {failures} of {FRESH_SEEDS} fresh seeds"
+            runs = f"{failures} of {len(FURTHER_RUNS)} further repetitions"
+            check = f"not confirmed: {value} fails in {runs}"
             is_confirmed = False
         caveats = self._tell_caveats([worst] if worst else [best, over])
         if best and over and not worst:
@@ -714,7 +715,7 @@ class Search:
         verdict, value = self._verdicts[best.value], self.key.write(best.value)
         if verdict.is_as_written and self._precision:
             runs = answer_marks.tell_runs(best.outcome.tables, 1)
-            return f"{word}: {runs} with a fresh seed meet the condition with {value}"
+            return f"{word}: {runs} meet the condition with {value}"
         if verdict.is_as_written and (extended := best.variant.extended):
             return (
                 f"{word}: the scenario meets the condition with {value}, and with "
@@ -879,7 +880,7 @@ def find(
         print(limit.value, limit.cause)
 
     A value also fails if a queue is still growing at the end of its run. Short trials narrow down
-    the limit, and runs of the unmodified scenario with three seeds confirm it. If these would take
+    the limit, and three repetitions of the unmodified scenario confirm it. If these would take
     too long, the result's `confirmed` is False.
 
     The start of a fault has no limit. For such a key, `find` tries evenly spaced times, and the
