@@ -38,8 +38,8 @@ MakeVariable(const std::string& attribute, const ProfileValue& value)
     if (attribute == "Variation")
     {
         const double sigma = value.GetNumber(3);
-        return "ns3::LogNormalRandomVariable[Mu=" + std::to_string(-sigma * sigma / 2) +
-               "|Sigma=" + std::to_string(sigma) + "]";
+        return "ns3::iotledger::PortableLogNormalVariable[Mu=" +
+               std::to_string(-sigma * sigma / 2) + "|Sigma=" + std::to_string(sigma) + "]";
     }
     const auto times = value.GetItems("a list of two times, the shortest and the longest", 2);
     const double shortest = times[0].GetTime() / SECOND;

@@ -4,6 +4,8 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "recorded-draws.h"
+
 #include "ns3/chaincode-costs.h"
 #include "ns3/fabric-cost-profile.h"
 #include "ns3/fabric-orderer-costs.h"
@@ -101,6 +103,23 @@ TEST(FabricCostProfile, GivesEachRoleItsProcess)
     client->GetAttribute("Variation", ofClient);
     ASSERT_NE(ofPeer.Get<RandomVariableStream>(), nullptr);
     EXPECT_NE(ofPeer.Get<RandomVariableStream>(), ofClient.Get<RandomVariableStream>());
+}
+
+TEST(FabricCostProfile, VariationDrawsTheRecordedValuesAndRemainsALogNormalVariableOfNs3)
+{
+    const auto peer = CreateObject<Process>(CreateObject<Host>());
+
+    CostFile(HEAD + "process:\n  Variation: 0.5\n").Load().Configure("process.peer", *peer);
+
+    PointerValue value;
+    peer->GetAttribute("Variation", value);
+    const auto variation = value.Get<LogNormalRandomVariable>();
+    ASSERT_NE(variation, nullptr);
+    // In ns-3.37, the draws alone do not tell the two classes apart.
+    EXPECT_EQ(variation->GetInstanceTypeId().GetName(),
+              "ns3::iotledger::PortableLogNormalVariable");
+    UseRecordedStream(*variation);
+    ExpectDraws(*variation, RECORDED_LOG_NORMAL_DRAWS);
 }
 
 TEST(FabricCostProfile, RefusesInOneLineWithFileLineAndKey)
