@@ -134,6 +134,14 @@ def test_sensors_reach_their_broker_over_radio(radio):
     assert (mean > 10) == (radio == "6lowpan")
 
 
+@pytest.mark.long
+def test_stations_that_start_together_all_find_their_broker():
+    """Unlike the ARP requests of ad hoc nodes, those to an access point are sent again if they collide."""
+    count, _ = printed("mqtt-over-radio", "--sensors=20")["telemetry"]
+
+    assert count == 20 * 5
+
+
 def test_a_scenario_file_runs_without_python_and_gives_the_same(tmp_path):
     """`iot-ledger-run`, which ns-3's users have in their tree."""
     file = ROOT / "scenarios" / "quickstart.yaml"
