@@ -62,6 +62,55 @@ build_runtime() { # build_runtime [TARGET]...
     build_targets runtime "${components[@]}" "$@"
 }
 
+# Prints the module's folder in the CMake build of the ns-3 tree through which the driver was called; nothing if there
+# is no such build.
+find_tree_build() {
+    local module tree cache
+    for module in "$(CDPATH="" cd -- "$(dirname -- "$0")" && pwd)" "$root"; do # contrib/iot-ledger may be a link
+        tree=${module%/*/*}
+        [[ -f $tree/ns3 ]] || continue
+        for cache in "$tree"/cmake-cache/CMakeCache.txt "$tree"/*/CMakeCache.txt; do
+            if [[ -f $cache && -d ${cache%/*}${module#"$tree"} ]]; then
+                echo "${cache%/*}${module#"$tree"}"
+                return
+            fi
+        done
+    done
+}
+
+# Builds the Python module in an ns-3 tree (cmake/tree-python.cmake), and links it to where the package looks for it.
+build_in_tree() { # build_in_tree MODULE_BUILD
+    local cache=${1%/*/*} place=$build/python/iotledger
+    set_up "${python_packages[@]}"
+    if ! mkdir -p "$place" 2>/dev/null || [[ ! -w $build ]]; then
+        die 1 "you may not write to $build"
+    fi
+    {
+        flock 9
+        if [[ ! -d $1/python ]] || ! grep -q '^IOT_LEDGER_PYTHON:' "$cache/CMakeCache.txt"; then
+            with_progress "configuring the ns-3 tree" cmake "-DIOT_LEDGER_PYTHON:FILEPATH=$python" "$cache" ||
+                die 1 "CMake could not configure $cache"
+        fi
+        with_progress "updating the Python module in the ns-3 tree (a minute or two, the first time)" \
+            cmake --build "$cache" --target iot-ledger-python -j "$(nproc)" 9>&- ||
+            die 1 "the build failed; it needs a tree that builds iot-ledger, pybind11 and Python's headers"
+        ln -sf -- "$1"/python/_core.* "$place"
+        compile_python
+    } 9>"$build/.lock"
+}
+
+# Builds what the commands that read results need. In an ns-3 tree they use its simulator, unless another command has
+# built one here.
+build_for_results() {
+    local module_build=""
+    [[ -f $build/build.ninja ]] || module_build=$(find_tree_build)
+    if [[ -n $module_build ]]; then
+        build_in_tree "$module_build"
+    else
+        build_runtime
+    fi
+}
+
 # Prints the start of a scenario without quotes and comments, and then the files that it includes.
 read_scenario() { # read_scenario FILE MOST_INCLUDES
     [[ -f $1 && -r $1 && $2 -ge 0 ]] || return 0

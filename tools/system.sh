@@ -12,6 +12,12 @@ source "$root/tools/progress.sh"
 oldest_ns3=3.37
 oldest_python=3.11
 
+# What the Python package needs, also with the simulator of an ns-3 tree.
+python_packages=(
+    pybind11-dev python3-dev python3 python3-numpy python3-pandas python3-matplotlib python3-pil
+    python3-scipy python3-jinja2 python3-yaml python3-rich python3-cloudpickle
+)
+
 # The CMake targets of libns3-dev name files of ns3 and of the GSL, SQLite, libxml2 and Python packages
 # without depending on them.
 packages=(
@@ -19,9 +25,7 @@ packages=(
     libns3-dev ns3 libgsl-dev libsqlite3-dev libxml2-dev
     libssl-dev libprotobuf-dev protobuf-compiler libnghttp2-dev libpcre2-dev pkg-config
     libyaml-cpp-dev nlohmann-json3-dev libboost-dev libjemalloc2
-    pybind11-dev python3-dev libgtest-dev
-    python3 python3-numpy python3-pandas python3-matplotlib python3-pil python3-scipy
-    python3-jinja2 python3-yaml python3-rich python3-cloudpickle python3-pytest
+    "${python_packages[@]}" libgtest-dev python3-pytest
 )
 
 # What a sweep on several machines needs: `run --executor`.

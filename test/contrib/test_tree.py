@@ -6,8 +6,11 @@
 import json
 import os
 import re
+import shutil
 import subprocess
 from pathlib import Path
+
+import pytest
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -75,6 +78,39 @@ def test_without_a_library_ns3_is_built_without_the_module(tmp_path):
     assert "iot-ledger" in said.partition("Modules that cannot be built:")[2]
 
 
+@pytest.mark.parametrize("extras", ["OFF", "ON"])
+def test_cmake_warns_of_no_uninitialized_variable_of_the_module(tmp_path, extras, monkeypatch):
+    monkeypatch.delenv("CMAKE_PREFIX_PATH", raising=False)
+
+    said = configure_anew(tmp_path, "--warn-uninitialized", "-DNS3_ENABLED_MODULES=iot-ledger", "-DNS3_GTK3=OFF",
+                          f"-DNS3_TESTS={extras}", f"-DNS3_EXAMPLES={extras}")
+
+    assert "Wi-Fi cells are left out" in said
+    assert re.findall(r"CMake Warning.* at \S*contrib/iot-ledger/.*\n.*", said) == []
+
+
+def test_report_and_trace_use_the_simulator_of_the_tree(tmp_path):
+    # Copies, because the driver and the package follow links to the project's own build.
+    for name in ("analysis", "tools", "build", "scenarios", "schema"):
+        shutil.rmtree(MODULE / name, ignore_errors=True)
+        if name != "build":
+            shutil.copytree(ROOT / name, MODULE / name)
+    for name in ("iot-ledger", "CITATION.cff"):
+        shutil.copy(ROOT / name, MODULE)
+    scenario, out = tmp_path / "small.yaml", tmp_path / "out"
+    scenario.write_text("traffic: { duration: 3s, publishers: { count: 1, interval: 1s } }\n", "utf-8")
+    run(next((TREE / "build" / MODULE / "examples").glob("*iot-ledger-run*")), scenario, f"--out={out}")
+
+    run(MODULE / "iot-ledger", "report", out)
+    run(MODULE / "iot-ledger", "trace", out)
+
+    assert (out / "report.html").is_file() and list(out.glob("traces/*.json"))
+    assert not (MODULE / "build" / "build.ninja").exists()
+    (module,) = MODULE.glob("build/python/iotledger/_core.*")
+    libraries = re.findall(r"=> (\S*libns3\S*)", run("ldd", module))
+    assert libraries and all(Path(library).is_relative_to(TREE) for library in libraries)
+
+
 def test_without_the_module_wifi_a_cell_is_refused_in_one_line(tmp_path):
     scenario = tmp_path / "cell.yaml"
     scenario.write_text("wifi: { hall: { nodes: publisher1 } }\ntraffic: { publishers: { count: 1 } }\n", "utf-8")
@@ -85,6 +121,7 @@ def test_without_the_module_wifi_a_cell_is_refused_in_one_line(tmp_path):
 
     assert done.returncode == 1 and len(done.stderr.splitlines()) == 1, done.stderr
     assert "Wi-Fi cells need ns-3's module wifi" in done.stderr and "--enable-modules=iot-ledger,wifi" in done.stderr
+    assert ".so" not in done.stderr  # a tree has no library of its own for them
 
 
 def test_with_the_module_wifi_the_library_has_the_cells(tmp_path):

@@ -53,10 +53,10 @@ class Checkout:
         driver = self.folder / "iot-ledger"
         driver.write_text(driver.read_text().replace("=/usr/bin/python3", "=bin/python"))
 
-    def run(self, *arguments, first_on_path="", **variables):
+    def run(self, *arguments, first_on_path="", driver="./iot-ledger", **variables):
         path = f"{first_on_path}{self.folder}/bin:{os.environ['PATH']}"
         return subprocess.run(
-            ["./iot-ledger", *arguments],
+            [driver, *arguments],
             cwd=self.folder,
             env={**os.environ, "PATH": path, **variables},
             capture_output=True,
@@ -136,6 +136,49 @@ def test_a_newer_system_installs_its_packages_and_builds_in_one_pass(checkout):
     calls = checkout.calls.read_text()
     assert re.search("apt-get .* install .* libns3-dev", calls)
     assert re.findall(r"ninja .* -j \d+ (.*)", calls) == ["runtime component-mqtt"]
+
+
+def make_tree(checkout, is_configured=True):
+    """Link the checkout into an ns-3 tree, and return the path of the driver there."""
+    tree = checkout.folder / "ns-3"
+    write_program(tree / "ns3", "exit 1")
+    (tree / "contrib").mkdir()
+    (tree / "contrib" / "iot-ledger").symlink_to(checkout.folder)
+    if is_configured:
+        (tree / "cmake-cache" / "contrib" / "iot-ledger").mkdir(parents=True)
+        (tree / "cmake-cache" / "CMakeCache.txt").touch()
+    checkout.offer("3.37-2", "3.11.2")
+    return "ns-3/contrib/iot-ledger/iot-ledger"
+
+
+@pytest.mark.parametrize("command", ["report", "compare", "trace"])
+def test_results_in_an_ns3_tree_are_read_with_its_simulator(checkout, command):
+    driver = make_tree(checkout)
+    cache = checkout.folder / "ns-3" / "cmake-cache"
+    module = cache / "contrib" / "iot-ledger" / "python" / "_core.so"
+    module.parent.mkdir()
+    module.touch()
+
+    assert checkout.run(command, "results", driver=driver).returncode == 0
+
+    calls = checkout.calls.read_text()
+    assert re.search("apt-get .* install .* python3-pandas", calls)
+    assert not re.search("ns3|ninja", calls.replace(str(checkout.folder), ""))
+    assert f"cmake --build {cache} --target iot-ledger-python" in calls
+    assert (checkout.folder / "build" / "python" / "iotledger" / "_core.so").samefile(module)
+
+
+@pytest.mark.parametrize("has_own_build", [False, True])
+def test_the_own_simulator_reads_results_if_it_exists_or_the_tree_has_none(checkout, has_own_build):
+    driver = make_tree(checkout, is_configured=has_own_build)
+    if has_own_build:
+        (checkout.folder / "build").mkdir()
+        (checkout.folder / "build" / "build.ninja").touch()
+
+    assert checkout.run("report", "results", driver=driver).returncode == 0
+
+    calls = checkout.calls.read_text()
+    assert re.findall(r"ninja .* -j \d+ (.*)", calls) == ["runtime"] and "cmake-cache" not in calls
 
 
 @pytest.mark.parametrize("program", ["apt-get", "ninja"])

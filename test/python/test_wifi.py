@@ -521,7 +521,7 @@ assert built == ["wifi"] and "-wifi.so" in open("/proc/self/maps").read() and no
     assert (done.returncode, done.stderr) == (0, "")
 
 
-def test_without_the_library_a_cell_is_refused_with_the_remedy(tmp_path):
+def test_without_the_library_a_cell_is_refused_with_its_name(tmp_path):
     done = read(
         tmp_path,
         """
@@ -529,10 +529,8 @@ ledger_library.build = lambda name: None
 il.Scenario.parse("traffic: { publishers: { count: 1 } }\\nwifi: { hall: { nodes: publisher1 } }")
 """,
     )
-    assert (
-        "Wi-Fi cells need ns-3's module wifi (in an ns-3 tree, configure with"
-        in done.stderr.splitlines()[-1]
-    )
+    error = done.stderr.splitlines()[-1]
+    assert "Wi-Fi cells need ns-3's module wifi: libiot-ledger-wifi.so" in error
 
 
 def test_the_runtime_does_not_depend_on_the_library():

@@ -18,6 +18,15 @@ namespace iotledger
 namespace
 {
 
+// In an ns-3 tree, cmake/contrib.cmake says whether the only library has Wi-Fi cells.
+#ifdef IOT_LEDGER_TREE_HAS_WIFI
+constexpr bool IS_IN_NS3_TREE = true;
+constexpr bool IS_WIFI_LEFT_OUT = !IOT_LEDGER_TREE_HAS_WIFI;
+#else
+constexpr bool IS_IN_NS3_TREE = false;
+constexpr bool IS_WIFI_LEFT_OUT = false;
+#endif
+
 struct ComponentRegistry
 {
     std::set<std::string> loaded;
@@ -53,6 +62,10 @@ OpenComponent(const std::string& component)
 std::string
 FindComponentLibrary(const std::string& component)
 {
+    if (IS_IN_NS3_TREE)
+    {
+        return "";
+    }
     if (dlopen(NameLibrary("iot-ledger-base").c_str(), RTLD_NOW | RTLD_NOLOAD))
     {
         return NameLibrary("iot-ledger-" + component);
@@ -67,6 +80,11 @@ FindComponentLibrary(const std::string& component)
 void
 LoadComponent(const std::string& component)
 {
+    if (IS_WIFI_LEFT_OUT && component == "wifi")
+    {
+        throw std::runtime_error("Wi-Fi cells need ns-3's module wifi: configure the ns-3 tree "
+                                 "with --enable-modules=iot-ledger,wifi");
+    }
     auto& registry = GetComponentRegistry();
     if (registry.loaded.count(component) > 0)
     {
@@ -78,10 +96,9 @@ LoadComponent(const std::string& component)
     }
     if (!OpenComponent(component))
     {
-        const std::string problem =
-            component == "wifi" ? "Wi-Fi cells need ns-3's module wifi (in an ns-3 tree, configure "
-                                  "with --enable-modules=iot-ledger,wifi): "
-                                : "the " + component + " library cannot be loaded: ";
+        const std::string problem = component == "wifi"
+                                        ? "Wi-Fi cells need ns-3's module wifi: "
+                                        : "the " + component + " library cannot be loaded: ";
         throw std::runtime_error(problem + dlerror());
     }
     registry.loaded.insert(component);
