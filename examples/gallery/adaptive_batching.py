@@ -42,7 +42,7 @@ study = il.sweep(ledger, {"fabric.cutRule": ["fabric", adaptive]}, repetitions=3
 for (rule, label), rows in study.transactions.groupby(["fabric.cutRule", "round"], sort=False):
     blocks = rows.groupby("run")["block"].nunique().mean()
     print(
-        rule.strip('"'),
+        rule,
         f"at {label}: mean latency {1000 * rows['latency_s'].mean():.0f} ms, {blocks:.0f} blocks",
     )
 study.plot("latency").savefig("adaptive_batching.png", dpi=150)

@@ -32,7 +32,7 @@ study = il.sweep(
 for name, checks in study.operations.query("operation == 'pubcheck'").groupby(strategy, sort=False):
     accepted = (checks["outcome"] == "ok").groupby(checks["source"]).mean()
     print(
-        name.strip('"'),
+        name,
         f"accepts {accepted['device1']:.0%} of wrong keys and {accepted['device3']:.0%} of right "
         f"ones, with {checks['bytes'].mean():.0f} bytes",
     )
