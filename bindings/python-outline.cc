@@ -14,6 +14,7 @@
 #include "ns3/exploration.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario.h"
+#include "ns3/sweep-limits.h"
 #include "ns3/timer-list.h"
 #include "ns3/work-size.h"
 
@@ -64,7 +65,8 @@ BindOutline(py::module_& module)
         .def_readonly("rate_tps", &RoundLoad::rate)
         .def_readonly("duration_s", &RoundLoad::duration)
         .def_readonly("in_flight", &RoundLoad::inFlight)
-        .def_readonly("is_reported", &RoundLoad::isReported);
+        .def_readonly("is_reported", &RoundLoad::isReported)
+        .def_readonly("is_stateful", &RoundLoad::isStateful);
     py::class_<LedgerOutline>(module, "LedgerOutline", "The settings that set a ledger's pace.")
         .def_readonly("version", &LedgerOutline::version)
         .def_readonly("consensus", &LedgerOutline::consensus)
@@ -114,7 +116,9 @@ BindOutline(py::module_& module)
         .def_readonly("transport", &ScenarioOutline::transport)
         .def_readonly("mqtt", &ScenarioOutline::mqtt)
         .def_readonly("ledger", &ScenarioOutline::ledger)
-        .def_readonly("serve", &ScenarioOutline::serve);
+        .def_readonly("serve", &ScenarioOutline::serve)
+        .def_readonly("stateful_sections", &ScenarioOutline::statefulSections);
+    module.attr("MOST_RUNS_OF_SWEEP") = MOST_RUNS_OF_SWEEP;
     py::class_<ExplorationLimits>(module, "ExplorationLimits", "What the section explore allows.")
         .def_readonly("victims", &ExplorationLimits::victims)
         .def_readonly("are_nodes_chosen", &ExplorationLimits::areNodesChosen)

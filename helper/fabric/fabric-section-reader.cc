@@ -33,6 +33,7 @@
 #include "ns3/scenario-yaml.h"
 #include "ns3/section.h"
 #include "ns3/start-date.h"
+#include "ns3/stateful-rounds.h"
 #include "ns3/timer-list.h"
 #include "ns3/workload-clients.h"
 
@@ -143,8 +144,12 @@ OutlineLedger(const ScenarioPoint& point)
 /// Adds the rounds to the ScenarioOutline, and tells the RunLength how long they take at the rates
 /// that they ask for.
 void
-AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
+AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
 {
+    const auto& workload = settings.workload;
+    const auto areStateful = FindStatefulRounds(settings,
+                                                point.FindText("fabric.chaincode"),
+                                                point.Has("platform") || point.Has("anchoring"));
     auto& length = point.GetSettings<RunLength>();
     auto& loads = point.GetSettings<ScenarioOutline>().rounds;
     const double pause = point.GetTime("workload.roundPause").GetSeconds();
@@ -153,6 +158,7 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
     for (const auto& round : workload.rounds)
     {
         loads.push_back(OutlineRound(round));
+        loads.back().isStateful = areStateful[loads.size() - 1];
         seconds += loads.back().duration;
         if (round.txNumber > 0 && loads.back().duration == 0)
         {
@@ -400,7 +406,7 @@ class FabricSection : public Section
         point.AddDiagnostics(ledger.workload.diagnostics);
         DeclareLedgerNodes(point, ledger);
         SettleAdministrators(point, ledger);
-        AddRoundLengths(point, ledger.workload);
+        AddRoundLengths(point, ledger);
         point.GetSettings<ScenarioOutline>().ledger = OutlineLedger(point);
     }
 

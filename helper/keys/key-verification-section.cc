@@ -296,12 +296,18 @@ class KeyVerificationSection : public Section
         NodeSet nodes{"device",
                       KEYS + "devices",
                       {"device", point.MayBeIncomplete() ? 0 : devices}};
+        auto& outline = point.GetSettings<ScenarioOutline>();
         if (settings.load)
         {
             nodes.rhythm = WorkRhythm::OfArrivals("keyVerification", *settings.load);
             nodes.rhythm.keepAlive = point.GetTime("mqtt.keepAlive");
-            point.GetSettings<ScenarioOutline>().durations["keyVerification"] =
-                GetSecondsOf(point, KEYS + "duration");
+            outline.durations["keyVerification"] = GetSecondsOf(point, KEYS + "duration");
+        }
+        // The other strategies remember keys, signatures or hashes.
+        const std::set<std::string> memoryless{"broadcast", "quorum", "ledger", "none"};
+        if (!settings.load || memoryless.count(point.FindText(KEYS + "verification.type")) == 0)
+        {
+            outline.statefulSections.insert("keyVerification");
         }
         NodePlan::Declare(point, std::move(nodes));
         NodePlan::Declare(point,

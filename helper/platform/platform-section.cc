@@ -254,6 +254,27 @@ ChooseGatewayDefaults(ScenarioPoint& point, const PlatformSettings& platform)
     }
 }
 
+/// @return whether applications cache lookups, providers leave, or gateways call an operation of
+/// the user's, which may read what it has written.
+bool
+IsPlatformStateful(const ScenarioPoint& point)
+{
+    bool isStateful = false;
+    for (const auto& group : point.GetEntries("platform.applications"))
+    {
+        isStateful |= GetSecondsOf(group, "refreshInterval") > 0;
+    }
+    for (const auto& group : point.GetEntries("platform.providers"))
+    {
+        isStateful |= GetSecondsOf(group, "leavesAfter") > 0;
+    }
+    for (const auto& rule : point.GetEntries("platform.gateways.topics"))
+    {
+        isStateful |= !rule.FindText("operation").empty();
+    }
+    return isStateful;
+}
+
 class PlatformSection : public Section
 {
   public:
@@ -268,6 +289,10 @@ class PlatformSection : public Section
         DeclarePlatformNodes(point, organizations.size());
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.platformGateways = point.GetCount("platform.gateways.count");
+        if (IsPlatformStateful(point))
+        {
+            outline.statefulSections.insert("platform");
+        }
         if (platform.OnlyForwards())
         {
             if (point.FindWritten("platform.duration"))

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,7 @@ struct RoundLoad
     double duration{0};     //!< [s] for which it sends; 0: it depends on the run
     double inFlight{0};     //!< transactions that a closed loop keeps pending; 0: no such number
     bool isReported{true};  //!< false: it only prepares other rounds
+    bool isStateful{true};  //!< whether its length can change what later transactions find
 };
 
 /// The settings of a ledger that set its pace. @ingroup iot-ledger
@@ -121,6 +123,9 @@ struct ScenarioOutline
     std::optional<LedgerOutline> ledger;
     ServeOutline serve;
     double warmUp{0}; //!< [s] of results.warmUp; 0 if that is not set
+    /// The sections whose loads fill a cache or a ledger that later work reads, or have times of
+    /// their own. A longer run of these is another experiment.
+    std::set<std::string> statefulSections;
 };
 
 /// @return the outline of a scenario. A swept key has the value that applies without the sweep.

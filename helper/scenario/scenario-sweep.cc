@@ -15,6 +15,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/sweep-limits.h"
 #include "ns3/sweep-warnings.h"
 
 #include <algorithm>
@@ -46,18 +47,17 @@ CheckCount(const std::vector<SweepAxis>& axes,
            uint32_t repetitions,
            const ScenarioLocation& location)
 {
-    constexpr uint64_t MOST_RUNS = 10'000; // each point is checked when the scenario is read
     uint64_t runs = repetitions;
-    for (auto axis = axes.begin(); runs <= MOST_RUNS && axis != axes.end(); ++axis)
+    for (auto axis = axes.begin(); runs <= MOST_RUNS_OF_SWEEP && axis != axes.end(); ++axis)
     {
         runs *= axis->values.size();
     }
-    if (runs > MOST_RUNS)
+    if (runs > MOST_RUNS_OF_SWEEP)
     {
         throw ScenarioError(Diagnostic::Because(DiagnosticCode::TOO_LARGE,
                                                 location,
                                                 "sweep",
-                                                "it may have at most " + std::to_string(MOST_RUNS) +
+                                                "it may have at most " + std::to_string(MOST_RUNS_OF_SWEEP) +
                                                     " runs, combinations times repetitions"));
     }
 }

@@ -357,6 +357,13 @@ class TrafficSection : public Section
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.durations["traffic"] = GetSecondsOf(point, DURATION);
         outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
+        for (const auto& group : point.GetEntries("traffic.subscribers"))
+        {
+            if (!group.FindText("operation").empty()) // the default one only creates new keys
+            {
+                outline.statefulSections.insert("traffic");
+            }
+        }
         if (traffic.HasQos())
         {
             point.AssumeConditions("mqtt.qos");

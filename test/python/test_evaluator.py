@@ -234,7 +234,11 @@ def test_a_run_that_is_shorter_than_one_batch_is_unreliable():
 
 
 def test_a_verdict_with_a_wide_margin_has_no_caveat():
-    answer = run(QUIET, require="p99 latency < 1s and loss < 1% and throughput > 10").answer
+    condition = "p99 latency < 1s and loss < 1% and throughput > 10"
+
+    answer = run(
+        QUIET, require=condition, traffic_duration="1min", traffic_publishers_arrivals="poisson"
+    ).answer
 
     assert answer.sentences[0].startswith("Yes: ") and "unreliable" not in str(answer)
 

@@ -128,7 +128,8 @@ def test_only_steady_loads_are_stretched(tmp_path):
     ramp = {"type": "linear-rate", "opts": {"startingTps": 1, "finishingTps": 9}}
 
     def stretch(source):
-        return stretching.stretch(il.Scenario.of(source).at_point({}).core, 4)
+        core = il.Scenario.of(source).at_point({}).core
+        return stretching.stretch(core, stretching.find_steady_loads([core]), 4)
 
     assert stretch(scenario("md1-70")).outline.durations_s == {"traffic": 240}
     assert stretch(scenario("key-verification")).outline.durations_s == {"keyVerification": 480}

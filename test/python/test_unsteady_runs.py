@@ -144,11 +144,12 @@ def test_a_verdict_that_changes_was_called_unreliable(first, second, condition, 
 
 
 def test_the_utilization_of_a_rate_limit_is_the_rate_over_the_limit():
-    result = il.run({**rate_limited(60, interval="500ms"), "require": "loss < 2%"})
+    """Three periodic senders are three trials, which bound a loss only below 71 %."""
+    result = il.run({**rate_limited(60, interval="500ms"), "require": "loss < 75%"})
 
     rows = result.load.query("kind == 'throttle' and begin_s >= 12 and time_s <= 59")
     assert rows["busy"].mean() == pytest.approx(2 / 5, rel=0.02)
-    assert result.answer.sentences[0] == "Yes: the loss is 0 %, against the limit of 2 %."
+    assert result.answer.sentences[0] == "Yes: the loss is 0 %, against the limit of 75 %."
 
 
 def test_senders_that_wait_for_a_dead_broker_do_not_show_a_small_loss():

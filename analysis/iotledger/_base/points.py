@@ -53,6 +53,7 @@ class Point:
     is_open_ended: bool = False  # whether its load is not known before a run, so that `cost` is a guess
     runs: int = 0  # that `precision` has chosen; 0: the sweep's repetitions
     stretch: int = 1  # the factor by which it has lengthened their load
+    steady_loads: tuple[str, ...] | None = None  # the sections and rounds that it may lengthen; None: not known
 
     @classmethod
     def of(cls, number: int, values: Mapping[str, str], folder: str, scenario: Any) -> Point:

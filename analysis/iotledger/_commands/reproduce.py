@@ -71,7 +71,8 @@ def add_parser(commands: Commands) -> None:
         "--seeds",
         metavar="FIRST-LAST",
         type=_to_seeds,
-        help="for 'reproduce theory': the seeds, each of which takes minutes (default: 101-102)",
+        help="for 'reproduce theory': the draws, each of which has run numbers and parameters of "
+        "its own, and takes minutes (default: 101-102)",
     )
     reproduce.add_argument(
         "--only",

@@ -222,7 +222,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         violations=violations,
         precision=heading.precision if tables.is_staged else 0.0,
         runs={point: len(runs) for point, runs in tables.runs.items()},
-        stage=answer_marks.tell_runs(tables, 1) if tables.is_staged and not tables.keys else "",
+        stage=answer_marks.describe_stages(tables) if tables.is_staged else "",
         main=main,
         marks=marks,
         not_simulated=heading.not_simulated,

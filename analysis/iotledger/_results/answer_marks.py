@@ -9,9 +9,10 @@ import math
 from itertools import islice
 from typing import Collection, Iterator, Sequence
 
+from .. import _core
 from .._base.heading import Heading
 from .._base.progress import human_time
-from .._base.text import noun, percent
+from .._base.text import listed, noun, percent, shortened
 from .._figures.units import amount
 from .._subjects import flows
 from .._subjects.tables import Tables
@@ -22,6 +23,7 @@ from .value import NOTABLE, WIDE
 
 TRY_PRECISION = "try --precision 5%"
 TRY_BUDGET = "a higher --budget may help"
+MOST_LETTERS = 60  # of the names of the lengthened loads
 
 
 def write(
@@ -58,17 +60,50 @@ def tell_overload(tables: Tables, point: int) -> str:
 
 def tell_runs(tables: Tables, point: int) -> str:
     """Return words such as `20 runs of 8 min`. The time is that of the longest load."""
-    runs = tables.runs[point]
+    return _describe_runs(tables, [point])
+
+
+def describe_stages(tables: Tables) -> str:
+    """Return the runs that `precision` has chosen for all points, and which loads it lengthened."""
+    text = _describe_runs(tables, list(tables.runs))
+    if len(tables.points) > 1:
+        text += " each"
+    first = tables.points[0]
+    if first.stretch > 1 and first.steady_loads:
+        loads = shortened(listed(first.steady_loads), MOST_LETTERS)
+        text += f", with {loads} {first.stretch} times as long as written"
+    return text
+
+
+def describe_remedy(tables: Tables, point: int) -> str:
+    """Say what could give a point more runs of `precision`, or why nothing can."""
+    runs = sum(map(len, tables.runs.values()))
+    if runs + len(tables.runs[point]) > _core.MOST_RUNS_OF_SWEEP:
+        return f"a sweep may have only {_core.MOST_RUNS_OF_SWEEP:,} runs"
+    return TRY_BUDGET
+
+
+def _describe_runs(tables: Tables, points: Sequence[int]) -> str:
+    counts = sorted(len(tables.runs[point]) for point in points)
+    text = f"{_describe_range([f'{count:,}' for count in counts])} {noun(counts[-1], 'runs')}"
+    lengths = sorted(length for point in points for length in _longest_load(tables, point))
+    times = [human_time(length).removesuffix(" 00 s").removesuffix(" 00 min") for length in lengths]
+    return f"{text} of {_describe_range(times)}" if times else text
+
+
+def _describe_range(ascending: Sequence[str]) -> str:
+    return " to ".join(dict.fromkeys([ascending[0], ascending[-1]]))
+
+
+def _longest_load(tables: Tables, point: int) -> list[float]:
+    """Return the length of a point's longest load [s]; nothing if it has no load."""
     lengths = list(tables.nodes.loc[tables.nodes["point"] == point, "duration_s"].dropna())
     for flow in flows.of(tables) if not lengths else ():
         operations = flows.operations(tables, flow, point)
         if len(operations) and not flow.is_sequential(tables, point):
             period = flows.period_of(tables, flow, point, int(operations.runs[0]))
             lengths.append(period.last - period.first)
-    count = f"{len(runs)} {noun(len(runs), 'runs')}"
-    if not lengths:
-        return count
-    return f"{count} of {human_time(max(lengths))}".removesuffix(" 00 s").removesuffix(" 00 min")
+    return sorted(lengths)[-1:]
 
 
 def _find_marks(
@@ -110,4 +145,5 @@ def _find_imprecise(
     for figure in figures:
         for point in figure.values:
             if not figure.is_precise(point, precision) and not tell_overload(tables, point):
-                yield point, f"The {figure.label} is not within {percent(precision)}; {TRY_BUDGET}"
+                remedy = describe_remedy(tables, point)
+                yield point, f"The {figure.label} is not within {percent(precision)}; {remedy}"

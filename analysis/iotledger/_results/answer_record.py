@@ -92,7 +92,7 @@ class Answer:
     runs: Mapping[int, int] = field(default_factory=dict, repr=False)
     """The number of runs of each point."""
     stage: str = field(default="", repr=False)
-    """With `precision` and a single point: the number and the length of its runs, in words."""
+    """With `precision`: the number and the length of the runs, in words."""
     main: Figure | None = field(default=None, repr=False)
     """The figure by which the points of a sweep compete."""
     marks: Mapping[int, Sequence[str]] = field(default_factory=dict, repr=False)
@@ -316,6 +316,8 @@ def _table(answer: Answer, room: int | None = None) -> list[str]:
     kept = [check.label for checks in answer.checks.values() for check in checks if answer.marks]
     if answer.main and answer.marks:
         kept.append(answer.main.label)
+    if len(set(answer.runs.values())) > 1:  # otherwise the legend has them
+        kept.append("runs")
     names = list(table.head[table.text_columns : len(table.head) - has_marks])
     names.sort(key=lambda name: name.rsplit(" [", 1)[0] not in kept)
     while names[1:] and max(map(len, table_lines(table))) > WIDTH:

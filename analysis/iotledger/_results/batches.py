@@ -9,18 +9,21 @@ which more repetitions would not.
 
 from __future__ import annotations
 
+import math
 from dataclasses import replace
 from typing import Sequence
 
 import numpy as np
+import pandas as pd
 from numpy.typing import NDArray
 
 from .._base.frames import places
 from .._base.quantities import by_run
-from .._subjects import flows, periods
+from .._subjects import flows, periods, trials
 from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables
 from . import stability
+from .clusters import Bounds, Clusters, MeanBounds, PercentileBounds, ShareBounds
 from .intervals import BATCHES, Ranks, Spread
 from .samples import share_of, statistic_of
 from .value import Caveat, Value
@@ -28,6 +31,7 @@ from .value import Caveat, Value
 EDGES = "the start and the end of the run change it"
 NO_RESULT = "no operation succeeds while it is measured"
 PART_OF_CYCLE = "the run ends within a cycle of the traffic"
+SHARE = "share"  # the mean of numbers that are 0 or 1
 
 Numbers = NDArray[np.float64]
 
@@ -80,11 +84,45 @@ def of_operations(
     if (nodes["cycle_s"] > nodes["interval_s"]).any() and cycle <= duration:
         is_in_whole_cycle = begins < begins.min() + duration // cycle * cycle
         value = _reaching_part(value, statistic, series, series[is_in_whole_cycle], PART_OF_CYCLE)
-    if len(tables.runs[point]) == 1 and flows.has_phases(nodes):
-        # Every cycle repeats the first, so these batches are parts of the cycle.
-        parts = np.array_split(series[np.argsort(begins % cycle, kind="stable")], BATCHES)
-        value = replace(value, phases=_spread(value, statistic, parts))
     return of_series(value, statistic, series, runs, has_steady_load(*place))
+
+
+def with_trials(
+    value: Value,
+    statistic: str,
+    series: Numbers,
+    rows: NDArray[np.intp],
+    place: tuple[Tables, Flow, int],
+) -> Value:
+    """Return a value with what its independent trials allow, if these are fewer than its numbers.
+
+    @param statistic that of a time, or SHARE if the numbers are 0 or 1
+    @param rows the position of each number in the flow's table
+    """
+    tables, flow, point = place
+    of_table = trials.of_table(tables, flow.activity)
+    labels, distinct = pd.factorize(of_table.trials[rows])
+    if len(distinct) == len(rows):
+        return value
+    clusters = Clusters(labels, np.fmax.reduce(of_table.cycles[rows]))
+    bounds: Bounds | None = None
+    if statistic == SHARE:
+        statistic = "mean"
+        bounds = ShareBounds(clusters, clusters.count_hits(labels[series > 0]))
+    elif share := share_of(statistic):
+        bounds = PercentileBounds(clusters, series, share)
+    elif statistic == "mean" and clusters.has_phases:
+        runs = np.unique(flows.operations(*place).runs)
+        seconds = sum(flows.period_of(*place, int(run)).length for run in runs)
+        rate = flows.count_messages(*place) / seconds if seconds else math.inf
+        bounds = MeanBounds(clusters, value.number, rate)
+    if clusters.has_phases and len(tables.runs[point]) == 1:
+        # Every cycle repeats the first, so these batches are parts of the cycle.
+        begins = tables.rows(flow.activity)[flow.activity.begin].to_numpy(dtype=float)[rows]
+        by_phase = series[np.argsort(begins % clusters.cycle, kind="stable")]
+        parts = np.array_split(by_phase, min(BATCHES, len(distinct)))
+        value = replace(value, phases=_spread(value, statistic, parts))
+    return replace(value, bounds=bounds)
 
 
 def of_throughput(value: Value, is_steady: bool, place: tuple[Tables, Flow, int]) -> Value:
@@ -99,7 +137,7 @@ def of_throughput(value: Value, is_steady: bool, place: tuple[Tables, Flow, int]
     if flows.RANDOM in flows.patterns(*place):
         operations = flows.operations(*place)
         is_counted = operations.is_good & operations.is_steady if is_steady else operations.is_good
-        count = is_counted.sum() / tables.shares.get(flow.activity.name, 1.0)
+        count = is_counted.mean() * flows.count_messages(*place)
         spread = replace(spread, exposure=count / value.number)
     value = replace(value, spread=spread)
     return value.reaching(float(rates[:, 1:-1].mean()), EDGES) if has_steady_load(*place) else value
@@ -119,12 +157,15 @@ def of_utilization(value: Value, place: tuple[Tables, Flow, int]) -> Value:
 def has_steady_load(tables: Tables, flow: Flow, point: int) -> bool:
     """Return whether the middle of a flow stands for a longer run.
 
-    Repetitions of faults, recordings and programs stand for the run as it was written.
+    Repetitions of faults, recordings and programs stand for the run as it was written. So do those
+    of any load that `precision` may not lengthen.
     """
     if flow.is_sequential(tables, point):
         return False
     if len(tables.runs[point]) == 1:
         return True
+    if (steady := tables.points[0].steady_loads) is not None:
+        return flow.group in steady if flows.round_of(tables, flow, point) else bool(steady)
     has_faults = (tables.faults["point"] == point).any()
     return not has_faults and flows.patterns(tables, flow, point) <= flows.STEADY_PATTERNS
 

@@ -129,6 +129,10 @@ class Evaluator:
         elif row.unit == "s" and (flow := self.flows.of_stage(row.family.table, row.name)):
             place = (self.tables, flow, point)
             value = replace(value, caveats=list(flow_caveats.of_latency(*place, value.number)))
+            if sample.quantity and flow.activity.begin in sample.quantity.rows:
+                ids = sample.quantity.rows.index[sample.quantity.values.notna()]
+                rows = self.tables.rows(flow.activity).index.get_indexer(ids)
+                value = batches.with_trials(value, statistic, sample.values, rows, place)
             is_steady = batches.has_steady_load(*place)
             return batches.of_series(value, statistic, sample.values, sample.runs, is_steady)
         return replace(value, caveats=caveats)

@@ -17,11 +17,12 @@ from .._base.definition import HIGHER, LOWER
 from .._base.definitions import LATENCY, LOSS, OVERALL, STEADY, SUCCESS, SUCCESSFUL, THROUGHPUT
 from .._base.quantities import ROUNDING
 from .._base.text import noun, percent
-from .._subjects import flows, telemetry
+from .._subjects import flows, telemetry, trials
 from .._subjects.flows import Flow, Operations
 from .._subjects.publishes import ACKS
 from .._subjects.subject import Tables
 from . import batches, flow_caveats, subscriber_samples
+from .clusters import ShareBounds
 from .conditions import split_subscribers
 from .intervals import Spread
 from .samples import Sample, Samples, statistic_of
@@ -208,6 +209,9 @@ class FlowMetrics:
             place = (self._tables, flow, point)
             value = replace(value, caveats=list(flow_caveats.of_latency(*place, value.number)))
             value = batches.of_operations(value, statistic, counted.latencies, counted, place)
+            value = batches.with_trials(
+                value, statistic, counted.latencies, counted.positions, place
+            )
         left_out = in_flight = self._in_flight(flow, operations, statistic, value.number)
         if SUCCESSFUL not in variants or not value.count:
             least = in_flight.number if in_flight else value.number
@@ -251,7 +255,9 @@ class FlowMetrics:
             place = (self._tables, flow, point)
             caveats = flow_caveats.of_overload(*place, value.number, 1.0)
             value = replace(value, caveats=list(caveats))
-            value = batches.of_operations(value, "mean", 1.0 - ended.is_good, ended, place)
+            failed = 1.0 - ended.is_good
+            value = batches.of_operations(value, "mean", failed, ended, place)
+            value = batches.with_trials(value, batches.SHARE, failed, ended.positions, place)
             if len(value.runs) == 1 and batches.has_passing_outage(self._tables, point, ended):
                 value = replace(value, spread=Spread(value.number))
             value = value.as_share(len(ended) / self._tables.shares.get(flow.activity.name, 1.0))
@@ -317,7 +323,8 @@ class FlowMetrics:
             for subscribers in losses.subscribers.find(to):
                 samples[senders, subscribers] = losses.to(subscribers)
         for (senders, subscribers), by_point in samples.items():
-            metric = self._share(partial(_counted_loss, by_point), quantity, are_messages=True)
+            loss = partial(self._loss_of_part, by_point, senders, subscribers)
+            metric = self._share(loss, quantity, are_messages=True)
             measure = f"{STEADY} {metric.label}" if is_steady else metric.label
             name = f"{senders} to {subscribers}" if subscribers else senders
             yield replace(
@@ -333,6 +340,27 @@ class FlowMetrics:
         for flow in self.flows if not subject and not to else ():
             if flow not in self.main and not flow.is_preparing:
                 yield replace(self.make(flow, quantity, "mean", variants), is_minor=True)
+
+    def _loss_of_part(
+        self, samples: Mapping[int, Sample], senders: str, to: str, point: int, run: int | None
+    ) -> Value:
+        """@param senders a group of the message balance, or an entry of `traffic.publishers`"""
+        value = _counted_loss(samples, point, run)
+        is_entry = senders.startswith(telemetry.PUBLISHERS)
+        group = "publisher" if is_entry else senders
+        flow = next((flow for flow in self.flows if flow.balance_group == group), None)
+        if run is not None or not value.count or not flow:
+            return value
+        place = (self._tables, flow._replace(to=to), point)
+        operations = flows.operations(*place)
+        is_counted = ~operations.is_pending
+        if is_entry:
+            nodes = trials.of_table(self._tables, flow.activity).nodes[operations.positions]
+            is_counted &= (self._tables.nodes["key"].reindex(nodes) == senders).to_numpy()
+        ended = operations[is_counted]
+        failed = 1.0 - ended.is_good
+        value = batches.with_trials(value, batches.SHARE, failed, ended.positions, place)
+        return value.as_share(samples[point].size)
 
     def _throughput(
         self, flow: Flow, statistic: str, is_steady: bool, point: int, run: int | None
@@ -405,6 +433,7 @@ def _complement(value: Value) -> Value:
         left_out=left_out,
         spread=value.spread and replace(value.spread, number=1 - value.spread.number),
         phases=value.phases and replace(value.phases, number=1 - value.phases.number),
+        bounds=value.bounds.complement() if isinstance(value.bounds, ShareBounds) else None,
         caveats=[
             caveat._replace(low=1 - caveat.high, high=1 - caveat.low) for caveat in value.caveats
         ],

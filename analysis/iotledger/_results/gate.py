@@ -18,7 +18,7 @@ from . import conditions
 from .conditions import Clause
 from .evaluator import Evaluator
 from .intervals import PRINTED
-from .value import CHANCE, LeftOut, Metric, Value
+from .value import CHANCE, PHASES, LeftOut, Metric, Value
 
 # The operations whose loss is limited, for which subscribers, and whether only when steady.
 Limited = set[tuple[str, str, bool]]
@@ -228,10 +228,12 @@ def tell_doubt(clause: Clause, value: Value, verdict: bool, confidence: float = 
             continue
         if clause.holds(caveat.low) == clause.holds(caveat.high) == verdict:
             continue
-        if caveat.reason != CHANCE:
+        if caveat.reason not in (CHANCE, PHASES):
             return caveat.reason
-        if math.isinf(caveat.high):
-            return f"it rests on only {value.count:,} {noun(value.count, 'values')}"
+        if caveat.reason == PHASES or math.isinf(caveat.high):
+            nouns = "independent trials" if value.bounds else "values"
+            count = f"it rests on only {value.trials:,} {noun(value.trials, nouns)}"
+            return f"{count}, as {PHASES}" if value.has_phases else count
         low, high = map(clause.write, value.interval(confidence))
         interval = tell_interval(low, high) or low
         return f"its {100 * confidence:.0f} % confidence interval is {interval}"

@@ -37,7 +37,7 @@ BLOCK = 1 << 18  # bytes that are copied at a time
 MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single run
 POINT = "point"  # the first column of a merged table
 UNFINISHED = "unfinished"  # folder in that of a sweep
-STAGES = "stages"  # another one, with all runs that `precision` has made
+STAGES = folders.STAGES
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
 DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", *AS_PARQUET.values())
 
@@ -200,7 +200,8 @@ def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
     """The points that a sweep's manifest lists, their keys in the order of the scenario."""
     keys = read_heading(scenario_yaml).swept
     return [Point(entry["point"], {key: entry["values"][key] for key in keys if key in entry["values"]},
-                  entry["folder"], "", runs=entry.get("runs", 0), stretch=entry.get("stretch", 1))
+                  entry["folder"], "", runs=entry.get("runs", 0), stretch=entry.get("stretch", 1),
+                  steady_loads=tuple(entry["steadyLoads"]) if "steadyLoads" in entry else None)
             for entry in facts["points"]]
 
 

@@ -127,7 +127,7 @@ def differ(figure: Figure, one: int, other: int) -> bool:
     first, second = figure.interval(one), figure.interval(other)
     if first.high < second.low or second.high < first.low:
         return True
-    if figure.is_staged:  # its runs may differ in length
+    if figure.is_staged:  # its points have different numbers of runs
         return False
     runs, other_runs = figure.evaluated[one].runs, figure.evaluated[other].runs
     pairs = [(runs[run], other_runs[run]) for run in runs if run in other_runs]

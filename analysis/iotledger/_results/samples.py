@@ -60,6 +60,7 @@ class Sample:
     whole: Moments | Repeated | None = None  # what all values tell, if these are not all
     weights: NDArray[np.float64] | None = None  # of each value in the mean
     caveat: str = ""  # why the values are unreliable
+    quantity: Quantity | None = None  # that has the values, with their rows
 
     @cached_property
     def statistics(self) -> dict[str, float]:
@@ -237,7 +238,7 @@ class Samples:
             values = np.concatenate([values, np.zeros(len(idle_runs))])
             runs = np.concatenate([runs, idle_runs])
         weights = None if quantity.weights is None else quantity.weights.to_numpy(float)[is_known]
-        return Sample(values, runs, whole, weights, quantity.caveat)
+        return Sample(values, runs, whole, weights, quantity.caveat, quantity)
 
 
 @once

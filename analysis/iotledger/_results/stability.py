@@ -88,7 +88,7 @@ def find_saturated(tables: Tables, flow: Flow, point: int) -> load.Use | None:
     load of a run has a standard deviation of 1 / √n.
     """
     patterns = flows.patterns(tables, flow, point)
-    count = len(flows.operations(tables, flow, point)) / tables.shares.get(flow.activity.name, 1.0)
+    count = flows.count_messages(tables, flow, point)
     if not count or not patterns & flows.OPEN_PATTERNS:
         return None
     lowest = load.FULL if flows.RANDOM in patterns else SATURATED

@@ -15,7 +15,7 @@ from .._base.text import percent
 from .._subjects.tables import Tables
 from . import evaluator, ranking, verdict
 from .answer_figures import Figure
-from .answer_marks import TRY_BUDGET, TRY_PRECISION
+from .answer_marks import TRY_PRECISION, describe_remedy
 from .answer_sentences import Places, tell, tell_name
 from .gate import Check
 from .standings import FAILS, PASSES, UNDECIDED, UNRELIABLE, Standings
@@ -56,8 +56,8 @@ def write_notes(
         break
     if standings.unreliable:
         yield f"A verdict with {UNRELIABLE} is unreliable; {TRY_PRECISION}."
-    if tables.is_staged and standings.having(UNDECIDED):
-        yield f"Where the verdict is undecided, {TRY_BUDGET}."
+    if tables.is_staged and (undecided := standings.having(UNDECIDED)):
+        yield f"Where the verdict is undecided, {describe_remedy(tables, undecided[0])}."
 
 
 def _is_hidden(check: Check, tables: Tables, point: int) -> bool:

@@ -8,9 +8,10 @@ from __future__ import annotations
 import enum
 import math
 from dataclasses import dataclass, field, replace
-from typing import Callable, Mapping, NamedTuple, Sequence
+from typing import Callable, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base.quantities import ROUNDING
+from .clusters import Bounds
 from .intervals import PRINTED, Interval, Spread
 
 NEVER_ENDED, INFINITE = "never ended", "infinite"
@@ -85,11 +86,32 @@ class Value:
     """How much the parts of a cycle differ, in a single run of periodic senders."""
     highest: float = math.inf
     """What it cannot exceed."""
+    bounds: Bounds | None = field(default=None, repr=False)
+    """What its independent trials allow, if some of its values belong to the same trial."""
+
+    @property
+    def trials(self) -> int:
+        """The number of independent trials that it rests on."""
+        return len(self.bounds.clusters.sizes) if self.bounds else self.count
+
+    @property
+    def has_phases(self) -> bool:
+        """Whether longer runs would repeat its trials, so that only repetitions add any."""
+        return bool(self.bounds and self.bounds.clusters.has_phases)
+
+    def _spreads(self) -> Iterator[tuple[str, Spread | Bounds]]:
+        """Yield each source of a confidence interval, after what its width means."""
+        if self.spread:
+            yield CHANCE, self.spread
+        if self.phases:
+            yield PHASES, self.phases
+        if self.bounds:
+            yield PHASES if self.has_phases else CHANCE, self.bounds
 
     def chance(self, confidence: float) -> Interval:
         """Return the confidence interval for runs of this length."""
         ends = [self.number]
-        for spread in filter(None, (self.spread, self.phases)):
+        for _, spread in self._spreads():
             ends += spread.interval(confidence)
         return Interval(min(ends), min(max(ends), self.highest))
 
@@ -122,9 +144,7 @@ class Value:
     def doubts(self, confidence: float) -> list[Caveat]:
         """Return the caveats together with those of chance. The last one combines them all."""
         of_chance = [
-            _of_sampling(reason, spread.interval(confidence))
-            for reason, spread in ((CHANCE, self.spread), (PHASES, self.phases))
-            if spread
+            _of_sampling(reason, spread.interval(confidence)) for reason, spread in self._spreads()
         ]
         grave = [caveat for caveat in self.caveats if caveat.advice or math.isinf(caveat.high)]
         others = [caveat for caveat in self.caveats if caveat not in grave]

@@ -11,7 +11,7 @@ from typing import Sequence
 from .._base.definitions import LATENCY
 from .._base.text import listed, shortened, tell_interval
 from .._subjects.tables import Tables
-from .answer_marks import TRY_BUDGET, TRY_PRECISION, tell_runs
+from .answer_marks import TRY_PRECISION, describe_remedy, tell_runs
 from .gate import Check
 from .value import NEVER_ENDED
 
@@ -45,7 +45,8 @@ def write(checks: Sequence[Check], violation: str | None, tables: Tables, point:
     reasons = "; ".join(parts)
     if not fails and not all(check.passed for check in checks):
         doubt = told[0].caveat
-        return f"Undecided: {reasons}. {doubt[0].upper()}{doubt[1:]}; {TRY_BUDGET}."
+        remedy = describe_remedy(tables, point)
+        return f"Undecided: {reasons}. {doubt[0].upper()}{doubt[1:]}; {remedy}."
     sentence = f"{'No' if fails else 'Yes'}: {reasons}."
     if unsure := find_unreliable(checks):
         is_only_label = {unsure.label} == {check.label for check in told}

@@ -13,21 +13,23 @@ from __future__ import annotations
 import contextlib
 import shutil
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Sequence
 
 from .._base.heading import read_heading
-from .._base.points import Point
+from .._base.points import Point, expand
 from .._base.progress import Progress
 from .._results import merge
-from .._store import manifest
-from . import executors, sweeps
+from .._store import folders
+from .._store.stored import Pairs
+from . import executors, stage_folders, sweeps
 from .fork_server import SERVERS
 from .sweeps import Plan
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
-    from .stages import Course
+    from .stages import Study
 
 # `sweeps.make_plan` with its scenario and options. It takes a folder, and optionally `points`.
 Planner = Callable[..., Plan]
@@ -55,103 +57,95 @@ def execute(
         jobs = jobs or max(executors.default_jobs() // cores, 1)
     with executors.opened(executor, jobs) as (executor, jobs), SERVERS.kept():
         with sweeps.locked(plan.out):
-            sweeps.check_folder(plan, may_replace)
-            _adopt_plain_runs(plan)
-            points, stages = _run_stages(scenario, plan, planner, jobs, executor, progress)
-            final = planner(plan.out, points=points)
-            finished = {(task.point, task.run): task for stage in stages for task in stage.tasks}
-            for task in sweeps.begin(final, replace=True):
-                shutil.rmtree(task.folder, ignore_errors=True)
-                source = finished[task.point, task.run].folder
-                shutil.copytree(source, task.folder, copy_function=_link_or_copy)
+            changed = stage_folders.begin(plan, may_replace)
+            run_stages = partial(
+                make_runs, jobs=jobs, executor=executor, progress=progress, changed=changed
+            )
+            study = _make_study(scenario, plan)
+            stages = _run_stages(study, plan, planner, run_stages)
+            points = [_at_stage(point, study) for point in plan.points]
+            final = replace(planner(plan.out, points=points), scenario_yaml=plan.scenario_yaml)
+            stage_folders.link_last_runs(stages, final)
             return sweeps.publish(final, answer)
 
 
+def _make_study(scenario: Any, plan: Plan) -> Study:
+    """Return the first stages of a plan's points, with the defaults that the plan has kept."""
+    from .stages import Study
+
+    kept = folders.with_older_defaults(plan.out, scenario)[0] if plan.keep else scenario
+    scenarios = {
+        point.number: kept.at_point({**point.values, "results.format": "csv"})
+        for point in (plan.points if kept is scenario else expand(kept))
+    }
+    return Study(scenarios, plan.repetitions, read_heading(plan.scenario_yaml).budget)
+
+
 def _run_stages(
-    scenario: Any,
-    plan: Plan,
-    planner: Planner,
-    jobs: int,
-    executor: Any,
-    progress: Callable[[], Progress | None],
-) -> tuple[list[Point], list[Plan]]:
-    """Return each point as its last stage has it, and the plans of those stages."""
+    study: Study, plan: Plan, planner: Planner, run_stages: Callable[[Sequence[Plan]], None]
+) -> list[Plan]:
+    """Takes a study to its end. @return the plan of each point's last stage"""
     from .._results import ranking
-    from .stages import Course, Entrant, find_need, find_open_contests
+    from .stages import Entrant, Need, find_need, find_open_contests
 
     heading = read_heading(plan.scenario_yaml)
-    courses = {}
-    for point in plan.points:
-        of_point = scenario.at_point({**point.values, "results.format": "csv"})
-        courses[point.number] = Course(of_point, plan.repetitions, heading.budget)
-    stages: dict[int, Plan] = {}
+    points = {point.number: point for point in plan.points}
     rivals = ranking.find_rivals(ranking.axes_of(plan.points))
-    entrants = {}
-    unanswered = plan.points
-    while unanswered:
-        for point in unanswered:
-            stages[point.number] = plan_stage(planner, plan.out, point, courses[point.number])
-        make_runs([stages[point.number] for point in unanswered], jobs, executor, progress())
-        continuing = []
-        for point in unanswered:
-            if courses[point.number].is_spent and not rivals:
-                continue  # nothing depends on what its runs show
-            stage = stages[point.number]
+    stages: dict[int, Plan] = {}
+    entrants: dict[int, Entrant] = {}
+    needs: dict[int, Need] = {}
+    advanced = list(points)
+    while advanced:
+        for number in advanced:
+            stages[number] = plan_stage(planner, plan.out, points[number], study)
+        run_stages([stages[number] for number in advanced])
+        for number in advanced:
+            if study.is_spent(number) and not rivals:
+                needs[number] = Need.NOTHING  # nothing depends on what its runs show
+                continue
+            stage = stages[number]
             tables = merge_runs(stage, stage.out / merge.UNFINISHED)
-            need = find_need(tables, heading)
+            needs[number] = find_need(tables, heading)
             if rivals:
-                entrants[point.number] = Entrant.of(tables, heading)
+                entrants[number] = Entrant.of(tables, heading)
             shutil.rmtree(stage.out / merge.UNFINISHED)
-            if courses[point.number].advance(need):
-                continuing.append(point)
-        if not continuing:
-            contenders = set(find_open_contests(entrants, rivals, heading.precision))
-            for point in plan.points:
-                number = point.number
-                if number in contenders and courses[number].advance(entrants[number].need):
-                    continuing.append(point)
-        unanswered = continuing
-    points = [_at_stage(point, courses[point.number]) for point in plan.points]
-    return points, list(stages.values())
+        advanced = study.advance(needs)
+        if not advanced:
+            contenders = sorted(find_open_contests(entrants, rivals, heading.precision))
+            advanced = study.advance({number: entrants[number].need for number in contenders})
+    return list(stages.values())
 
 
-def plan_stage(planner: Planner, out: Path, point: Point, course: Course) -> Plan:
+def plan_stage(planner: Planner, out: Path, point: Point, study: Study) -> Plan:
     """Return the plan of a point's present stage. @param out the folder of the result"""
-    return planner(
-        _stage_folder(out, point, course.stage.stretch), points=[_at_stage(point, course)]
-    )
+    folder = stage_folders.locate(out, point, study.stretch)
+    return planner(folder, points=[_at_stage(point, study)])
 
 
-def _stage_folder(out: Path, point: Point, stretch: int) -> Path:
-    return out / merge.STAGES / f"{point.folder}-x{stretch}"
-
-
-def _adopt_plain_runs(plan: Plan) -> None:
-    """Gives the first stages the runs that the folder already has of the scenario as written."""
-    for point in plan.points:
-        if merge.has_text(plan.out / point.folder / "scenario.yaml", point.yaml):
-            for source in (plan.out / point.folder).glob("run*[0-9]"):
-                target = _stage_folder(plan.out, point, 1) / point.folder / source.name
-                if not target.exists():
-                    shutil.copytree(source, target, copy_function=_link_or_copy)
-
-
-def _at_stage(point: Point, course: Course) -> Point:
+def _at_stage(point: Point, study: Study) -> Point:
+    course = study.courses[point.number]
     staged = Point.of(point.number, point.values, point.folder, course.scenario)
-    return replace(staged, runs=course.stage.runs, stretch=course.stage.stretch)
+    return replace(staged, runs=course.runs, stretch=study.stretch, steady_loads=study.steady_loads)
 
 
 def make_runs(
-    plans: Sequence[Plan], jobs: int | None, executor: Any = None, progress: Progress | None = None
+    plans: Sequence[Plan],
+    jobs: int | None,
+    executor: Any = None,
+    progress: Callable[[], Progress | None] = lambda: None,
+    changed: Pairs | None = None,
 ) -> None:
-    """Makes the missing runs of some plans side by side, and keeps any of later stages."""
+    """Makes the missing runs of some plans side by side, and keeps any of later stages.
+
+    @param changed as `sweeps.prepare` has it
+    """
     with contextlib.ExitStack() as locks:
         waiting = []
         for plan in plans:
             locks.enter_context(sweeps.locked(plan.out))
-            waiting += sweeps.prepare(plan, replace=False)
+            waiting += sweeps.prepare(plan, changed, replace=False)
         costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
-        sweeps.make_runs(replace(plans[0], costs=costs), waiting, jobs, executor, progress)
+        sweeps.make_runs(replace(plans[0], costs=costs), waiting, jobs, executor, progress())
 
 
 def merge_runs(plan: Plan, folder: Path) -> Tables:
@@ -161,8 +155,3 @@ def merge_runs(plan: Plan, folder: Path) -> Tables:
     folder.mkdir(exist_ok=True)
     merge.merge_tables(folder, merge.runs_of(plan.out, plan.points, plan.repetitions))
     return Tables(folder, plan.points)
-
-
-def _link_or_copy(source: str, target: str) -> None:
-    if not manifest.link(Path(source), Path(target)):
-        shutil.copy2(source, target)

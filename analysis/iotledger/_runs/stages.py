@@ -12,13 +12,14 @@ import enum
 from dataclasses import dataclass, replace
 from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
+from .. import _core
 from .._base.effort import expected_seconds
 from .._base.heading import Heading
-from .._results import answer, conditions, evaluator, pooled_gate, ranking, verdict
+from .._results import answer, batches, conditions, evaluator, pooled_gate, ranking, verdict
 from .._results.answer_figures import Figure
 from .._results.intervals import PRINTED
 from .._results.value import Value
-from .._subjects import flows
+from .._subjects import trials
 from .._subjects.tables import Tables
 from . import stretching
 
@@ -41,7 +42,7 @@ class Need(enum.Enum):
 
     NOTHING = enum.auto()
     LENGTH = enum.auto()  # all runs have the same caveat, however many there are
-    REPETITIONS = enum.auto()  # a run draws its phases once, however long it is
+    REPETITIONS = enum.auto()  # a run draws its phases once, or has a load that cannot be longer
     EITHER = enum.auto()
     CONFIRMATION = enum.auto()  # of a growing queue, which may only be settling
 
@@ -125,58 +126,98 @@ def _choose_need(tables: Tables, values: Sequence[Value]) -> Need:
         return Need.NOTHING
     for value in values:
         whole, chance = value.interval(PRINTED), value.chance(PRINTED)
-        if whole.high - whole.low >= 2 * (chance.high - chance.low):  # caveats are most of it
+        if whole.high - whole.low > 2 * (chance.high - chance.low):  # caveats are most of it
             return Need.LENGTH
-    return Need.REPETITIONS if flows.has_phases(tables.nodes) else Need.EITHER
+    (point,) = tables.runs
+    are_steady = all(
+        batches.has_steady_load(tables, flow, point) for flow in evaluator.of(tables).flows.main
+    )
+    return Need.EITHER if are_steady and not trials.has_phases(tables.nodes) else Need.REPETITIONS
 
 
+@dataclass
 class Course:
-    """The stages of one point, within its budget."""
+    """The present stage of one point, and what is left of its budget."""
 
-    def __init__(self, scenario: Any, repetitions: int, budget: float):
-        """@param scenario a `_core.Scenario` without a sweep
-        @param repetitions that it gets in any case
-        @param budget [s] of estimated CPU time; 0: the default, which pays for two stages at least
+    written: Any  # its `_core.Scenario`
+    scenario: Any  # with the length of the present stage
+    runs: int
+    left: float  # [s] of estimated CPU time
+
+    def can_pay(self, scenario: Any) -> bool:
+        """Return whether the budget allows as many new runs of a scenario as the stage has."""
+        return self.runs * expected_seconds(scenario) <= self.left
+
+    def enter(self, scenario: Any, runs: int) -> None:
+        """Goes on to a stage that doubles the runs, or replaces them by longer ones."""
+        self.left -= self.runs * expected_seconds(scenario)
+        self.scenario, self.runs = scenario, runs
+
+
+class Study:
+    """The stages of all points of a sweep. Their runs always have the same length."""
+
+    def __init__(self, scenarios: Mapping[int, Any], repetitions: int, budget: float):
+        """@param scenarios a `_core.Scenario` for each point
+        @param repetitions that each gets in any case
+        @param budget [s] of estimated CPU time for each; 0: the default, which pays for two stages
         """
-        self._written = scenario
-        self.scenario = scenario
-        """With the length of the present stage."""
-        cost = expected_seconds(scenario)
-        budget = budget or max(DEFAULT_BUDGET, (FIRST_RUNS * (1 + LONGER) + 1) * cost)
-        self.stage = Stage(max(min(FIRST_RUNS, int(budget / cost)), FEWEST_RUNS, repetitions))
-        self._left = budget - self.stage.runs * cost
-        self._need = Need.NOTHING  # of the stage before
+        self.steady_loads = stretching.find_steady_loads(scenarios.values())
+        self.stretch = 1
+        """The length of these loads, in multiples of the scenario's."""
+        self.courses: dict[int, Course] = {}
+        first_runs = min(FIRST_RUNS, _core.MOST_RUNS_OF_SWEEP // len(scenarios))
+        for point, scenario in scenarios.items():
+            cost = expected_seconds(scenario)
+            seconds = budget or max(DEFAULT_BUDGET, (FIRST_RUNS * (1 + LONGER) + 1) * cost)
+            affordable = max(int(seconds / cost), FEWEST_RUNS)
+            runs = max(min(first_runs, affordable), repetitions)
+            self.courses[point] = Course(scenario, scenario, runs, seconds - runs * cost)
+        self._grew: set[int] = set()  # the points whose queues also grew in the shorter runs
 
-    @property
-    def is_spent(self) -> bool:
-        """Whether the budget allows no further stage, not even of runs that are no longer."""
-        return self.stage.runs * expected_seconds(self.scenario) > self._left
+    def stage(self, point: int) -> Stage:
+        """Return the present stage of a point."""
+        return Stage(self.courses[point].runs, self.stretch)
 
-    def advance(self, need: Need) -> bool:
-        """Goes on to the next stage. @return False if the present one is the last"""
-        before, self._need = self._need, need
-        if need is Need.NOTHING:
-            return False
-        if need is Need.CONFIRMATION:
-            return before is not need and self._lengthen()
-        # Adding runs keeps the earlier ones, but longer runs cost less per operation.
-        is_short = self.stage.stretch <= self.stage.runs / 2
-        if need is Need.LENGTH or (need is Need.EITHER and is_short):
-            return self._lengthen() or self._repeat()
-        return self._repeat()
+    def is_spent(self, point: int) -> bool:
+        """Return whether its budget allows a point no further stage."""
+        course = self.courses[point]
+        return not course.can_pay(course.scenario)
+
+    def advance(self, needs: Mapping[int, Need]) -> list[int]:
+        """Goes on to the next stages. @return the points that have a new one"""
+        growing = {point for point, need in needs.items() if need is Need.CONFIRMATION}
+        wants_length = Need.LENGTH in needs.values() or bool(growing - self._grew)
+        # Longer runs cost less per operation than further ones, but all points have to make them.
+        suits_all = all(
+            needs.get(point) is Need.EITHER and self.stretch <= course.runs / 2
+            for point, course in self.courses.items()
+        )
+        if (wants_length or suits_all) and self._lengthen():
+            self._grew = growing
+            return list(self.courses)
+        repeated = []
+        for point, need in needs.items():
+            if need not in (Need.NOTHING, Need.CONFIRMATION) and self._repeat(point):
+                repeated.append(point)
+        return repeated
 
     def _lengthen(self) -> bool:
-        stage = Stage(self.stage.runs, LONGER * self.stage.stretch)
-        longer = stretching.stretch(self._written, stage.stretch)
-        return longer is not None and self._enter(stage, longer)
+        longer = {}
+        for point, course in self.courses.items():
+            scenario = stretching.stretch(course.written, self.steady_loads, LONGER * self.stretch)
+            if scenario is None or not course.can_pay(scenario):
+                return False
+            longer[point] = scenario
+        self.stretch *= LONGER
+        for point, course in self.courses.items():
+            course.enter(longer[point], course.runs)
+        return True
 
-    def _repeat(self) -> bool:
-        return self._enter(Stage(2 * self.stage.runs, self.stage.stretch), self.scenario)
-
-    def _enter(self, stage: Stage, scenario: Any) -> bool:
-        cost = self.stage.runs * expected_seconds(scenario)  # either step makes so many new runs
-        if cost > self._left:
+    def _repeat(self, point: int) -> bool:
+        course = self.courses[point]
+        total = sum(other.runs for other in self.courses.values())
+        if self.is_spent(point) or total + course.runs > _core.MOST_RUNS_OF_SWEEP:
             return False
-        self._left -= cost
-        self.stage, self.scenario = stage, scenario
+        course.enter(course.scenario, 2 * course.runs)
         return True

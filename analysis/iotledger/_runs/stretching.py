@@ -1,65 +1,96 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes the steady load of a scenario last longer."""
+"""Makes the steady loads of a scenario last longer: those whose length changes no later work."""
 
 from __future__ import annotations
 
 import copy
-from typing import Any
+from typing import Any, Collection
 
 from .. import _core
-from .._base.points import yaml_value
 from .._store import description
 from .._subjects.flows import CONTROLLER_PATTERNS, RECORDED
 
-TIMED_SECTIONS = ("traffic", "keyVerification", "platform")  # a duration makes each a steady load
 
+def find_steady_loads(scenarios: Collection[Any]) -> tuple[str, ...]:
+    """Return the sections and the labels of the rounds that may be lengthened at all points.
 
-def stretch(scenario: Any, factor: int) -> Any | None:
-    """Return a `_core.Scenario` without a sweep, with each load some times as long.
+    There are none if the points differ in them or in their lengths, as in a sweep of a duration.
 
-    @return None if that would be another experiment, or more than a run may have
+    @param scenarios a `_core.Scenario` for each point
     """
-    if not _is_steady(scenario):
+    distinct = set()
+    for scenario in scenarios:
+        loads = _find_steady_loads(scenario)
+        distinct.add((loads, *scale_load(scenario.outline, 1, loads).items()))
+    return loads if len(distinct) == 1 else ()
+
+
+def stretch(scenario: Any, loads: Collection[str], factor: int) -> Any | None:
+    """Return a `_core.Scenario` without a sweep, with some loads some times as long.
+
+    @param loads as `find_steady_loads` has them
+    @return None if there are none, or if that is more than a run may have
+    """
+    settings = scale_load(scenario.outline, factor, loads)
+    if not settings:
         return None
-    settings = scale_load(scenario.outline, factor)
     longer = copy.copy(scenario)
     try:
         longer.set_all([_core.Override(key, text, "precision") for key, text in settings.items()])
     except _core.ScenarioError:
         return None
-    fits = longer.work.duration_s < longer.outline.time_limit_s
-    return longer if fits and longer.to_yaml() != scenario.to_yaml() else None
+    is_capped = scale_load(longer.outline, 1, loads) != settings
+    return None if is_capped or longer.work.duration_s >= longer.outline.time_limit_s else longer
 
 
-def scale_load(outline: Any, factor: float) -> dict[str, str]:
-    """Return the settings that make each load of a scenario's outline some times as long."""
-    durations = {f"{section}.duration": seconds for section, seconds in outline.durations_s.items()}
+def scale_load(outline: Any, factor: float, loads: Collection[str] | None = None) -> dict[str, str]:
+    """Return the settings that make the loads of a scenario's outline some times as long.
+
+    @param loads sections and labels of rounds; None: all
+    """
+    durations = {
+        f"{section}.duration": seconds
+        for section, seconds in outline.durations_s.items()
+        if loads is None or section in loads
+    }
     settings = {}
-    # All rounds change alike, because a later one may read what an earlier one has created.
     for place, load in enumerate(outline.rounds):
-        if not load.tx_number:
+        if _is_single_call(load) or not (loads is None or load.label in loads):
+            continue
+        if load.tx_number:
+            count = max(round(factor * load.tx_number), 1)
+            settings[f"workload.rounds[{place}].txNumber"] = str(count)
+        else:
             durations[f"workload.rounds[{place}].txDuration"] = load.duration_s
-        elif load.tx_number > 1:  # a single call, such as InitLedger, is no load
-            settings[f"workload.rounds[{place}].txNumber"] = str(
-                max(round(factor * load.tx_number), 1)
-            )
     for key, seconds in durations.items():
         settings[key] = f"{factor * seconds:.9f}".rstrip("0").rstrip(".") + "s"
     return settings
 
 
-def _is_steady(scenario: Any) -> bool:
-    """Return whether no fault, recording, program or changing rate has times of its own."""
+def _find_steady_loads(scenario: Any) -> tuple[str, ...]:
+    """Return the loads of one point of which a longer run has only more of the same.
+
+    Faults and recordings have times of their own, and a plug-in may keep any state.
+    """
     outline = scenario.outline
-    if outline.has_faults or any(map(scenario.has, ("devices", "serve"))):
-        return False
-    if any(scenario.has(name) and name not in outline.durations_s for name in TIMED_SECTIONS):
-        return False
-    if any(load.controller not in CONTROLLER_PATTERNS for load in outline.rounds):
-        return False
-    rounds = yaml_value(scenario.to_yaml())["workload"]["rounds"] if outline.rounds else []
-    if any(entry.get("module") for entry in rounds):
-        return False
-    return not (description.of_scenario(scenario, "nodes")["arrivals"] == RECORDED).any()
+    if outline.has_faults or outline.stateful_sections or scenario.own_parts:
+        return ()
+    arrivals = description.of_scenario(scenario, "nodes")["arrivals"]
+    if scenario.has("serve") or (arrivals == RECORDED).any():
+        return ()
+    rounds = [load for load in outline.rounds if not _is_single_call(load)]
+    labels = [
+        load.label
+        for load in rounds
+        if not load.is_stateful and load.controller in CONTROLLER_PATTERNS
+    ]
+    if outline.durations_s and len(labels) < len(rounds):  # loads that overlap must grow together
+        return ()
+    return (*outline.durations_s, *labels)
+
+
+def _is_single_call(load: Any) -> bool:
+    """Return whether a round is no load, such as one call of InitLedger."""
+    return bool(load.tx_number == 1)

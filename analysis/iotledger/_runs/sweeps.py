@@ -229,6 +229,9 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
                                                for task, cost in plan.costs.items()})
             executor, jobs = None, 1
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
+        if replace or not (plan.out / "scenario.yaml").exists():  # otherwise that file tells whose stages it has
+            check_folder(plan, replace)
+            check_stages(plan, replace)
         waiting = begin(plan, replace)
         if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
             warn_caller([advice], UserWarning)
@@ -275,6 +278,12 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
     changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
     plan.inputs.check_place(plan.out)
     return changed
+
+
+def check_stages(plan: Plan, replace: bool) -> None:
+    """Refuses a folder with stages of `precision` that are of another scenario, or else removes these."""
+    points = {point.folder: plan.resolved[point.number] for point in plan.points}
+    folders.check_stages(plan.out, points, plan.inputs, replace)
 
 
 def is_finished(plan: Plan) -> bool:

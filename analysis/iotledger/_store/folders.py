@@ -25,6 +25,7 @@ from .mentions import json_text
 from .stored import Difference, Pairs
 
 POINTS = "[0-9][0-9][0-9][0-9]*"  # folders of a sweep's points
+STAGES = "stages"  # the folder with all runs that `precision` has made: a sweep for each point and length
 LONGEST = 60  # characters of a value in a message
 
 
@@ -49,12 +50,59 @@ def check_same(folder: Path, scenario_yaml: str, run: int | None = None, inputs:
         found = Difference({"run": (facts.get("run"), run)})
     else:
         found = _compare(folder, facts, scenario_yaml, inputs)
+    _refuse_other(folder, found)
+    return found.defaults
+
+
+def _refuse_other(folder: Path, found: Difference) -> None:
+    """@throws OtherResults if a difference makes the results in a folder those of another scenario"""
     if found.said:
         key = next(iter(found.said))
         more = ", and more" if len(found.said) > 1 else ""
         raise OtherResults(errno.EEXIST, "has the results of another scenario "
                            f"({describe({key: found.said[key]})}{more})", str(folder))
-    return found.defaults
+
+
+def has_results_of(folder: Path, inputs: Inputs) -> bool:
+    """Whether a folder has finished runs of a sweep, and says that they are of that sweep."""
+    try:
+        check_same(folder, inputs.scenario_yaml, inputs=inputs)
+    except OtherResults:
+        return False
+    return _facts_of(folder) is not None
+
+
+def compare_runs(runs: Iterable[Path], scenario_yaml: str, inputs: Inputs) -> Difference | None:
+    """Compares the first finished one of a point's runs with a resolved scenario. None if none is finished."""
+    for run in runs:
+        with contextlib.suppress(manifest.ResultError):
+            return _compare(run.parents[1], {**manifest.load(run), "origins": {}}, scenario_yaml, inputs)
+    return None
+
+
+def check_stages(folder: Path, points: Mapping[str, str], inputs: Inputs, replace: bool) -> None:
+    """Refuses a folder in which the stages of some points have runs of other scenarios.
+
+    @param points resolved scenarios, by the names of their folders
+    @param replace whether to remove those stages instead, and those of any other points
+    @throws OtherResults
+    """
+    stages: dict[str, list[Path]] = {}
+    for stage in (folder / STAGES).glob(f"{POINTS}-x[0-9]*"):
+        stages.setdefault(stage.name.rpartition("-x")[0], []).append(stage)
+    for name, of_point in sorted(stages.items()):
+        if name in points:
+            runs = sorted((folder / STAGES / f"{name}-x1" / name).glob("run*"))
+            found = compare_runs(runs, points[name], inputs)
+            if not (found and found.said):
+                continue
+            if not replace:
+                _refuse_other(folder, found)
+        for stage in of_point if replace else ():
+            remove_points(stage, {})
+            Inputs("").remove_older(stage)
+            _remove_empty(stage)
+    _remove_empty(folder / STAGES)
 
 
 def _compare(folder: Path, facts: Mapping[str, Any], scenario_yaml: str, inputs: Inputs) -> Difference:
@@ -139,6 +187,10 @@ def _facts_of(folder: Path) -> dict[str, Any] | None:
         with contextlib.suppress(manifest.ResultError):
             runs.append(manifest.load(path.parent))
     origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
+    if not runs and (folder / "scenario.yaml").is_file():  # 1.1.0 wrote it only after the last stage
+        for path in folder.glob(f"{STAGES}/{POINTS}-x1/{POINTS}/run*/{manifest.NAME}"):
+            with contextlib.suppress(manifest.ResultError):
+                runs.append(manifest.load(path.parent))
     return {"scenario": _scenario_in(folder), "written": runs[0].get("written"), "origins": origins} if runs else None
 
 

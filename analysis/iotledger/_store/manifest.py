@@ -248,7 +248,8 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
            if any(key in run for run in runs)},
         "repetitions": repetitions,
         "points": [{"point": point.number, "folder": point.folder, "values": dict(point.values),
-                    **({"runs": point.runs, "stretch": point.stretch} if point.runs else {})}
+                    **({"runs": point.runs, "stretch": point.stretch} if point.runs else {}),
+                    **({} if point.steady_loads is None else {"steadyLoads": list(point.steady_loads)})}
                    for point in points],
         "runs": [{key: run[key] for key in ("run", "digest", "wallSeconds", "peakRssBytes",
                                             "eventsExecuted", "simulatedSeconds") if key in run}

@@ -33,6 +33,7 @@ class Deliveries(Activity):
     words = ("group", "outcome")
     whom = "subscriber"
     subscriber = "subscriber"
+    sender = "publisher"
     ratio = "delivery"
     good = "delivered"
     title = "messages of {}, from publish to receipt, counted once per subscriber"

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, fields
-from typing import Any, NamedTuple, Sequence
+from typing import Any, Mapping, NamedTuple, Sequence
 
 import numpy as np
 import pandas as pd
@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 
 from .._base.frames import places
 from .._store.measures import is_pending
-from . import periods
+from . import periods, trials
 from .outcomes import Activity, activities_of
 from .publishes import ACKS
 from .subject import Tables, once
@@ -83,6 +83,7 @@ class Operations:
     is_pending: NDArray[np.bool_]
     is_overdue: NDArray[np.bool_]
     is_steady: NDArray[np.bool_]  # whether it began after the warm-up
+    positions: NDArray[np.intp]  # in the rows of its table
 
     def __len__(self) -> int:
         return len(self.runs)
@@ -142,9 +143,9 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
     columns = _columns(tables, flow.activity)
     positions = _positions(tables, flow.activity).get((point, flow.group), slice(0))
     if flow.to:
-        positions = np.arange(len(columns[0]))[positions]
+        positions = columns[-1][positions]
         positions = positions[_subscribers(tables, flow._replace(to=""), point).select(flow.to)]
-    runs, begins, latencies, is_good, is_waiting = (column[positions] for column in columns)
+    runs, begins, latencies, is_good, is_waiting, rows = (column[positions] for column in columns)
     is_overdue = np.zeros(len(runs), dtype=bool)
     is_steady = np.zeros(len(runs), dtype=bool)
     if is_waiting.any():
@@ -158,7 +159,7 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
             slowest = latencies[in_run][is_good[in_run]].max(initial=0.0)
             is_overdue[in_run] = is_waiting[in_run] & (ages > max(OVERDUE, 2 * slowest))
             latencies[in_run] = np.where(is_waiting[in_run], ages, latencies[in_run])
-    return Operations(runs, begins, latencies, is_good, is_waiting, is_overdue, is_steady)
+    return Operations(runs, begins, latencies, is_good, is_waiting, is_overdue, is_steady, rows)
 
 
 @once
@@ -192,10 +193,8 @@ def patterns(tables: Tables, flow: Flow, point: int) -> set[str]:
     """Return how the operations of a flow arrive."""
     if flow.is_sequential(tables, point):
         return {CLOSED}
-    if flow.activity.name == "transactions":
-        for load in tables.scenario(point).get("workload", {}).get("rounds", ()):
-            if str(load.get("label")) == flow.group:
-                return {CONTROLLER_PATTERNS.get(load.get("rateControl", {}).get("type"), CHANGING)}
+    if load := round_of(tables, flow, point):
+        return {CONTROLLER_PATTERNS.get(load.get("rateControl", {}).get("type"), CHANGING)}
     nodes = senders(tables, flow, point)
     return {
         RECORDED if arrivals == RECORDED else pattern
@@ -203,9 +202,28 @@ def patterns(tables: Tables, flow: Flow, point: int) -> set[str]:
     }
 
 
-def has_phases(nodes: pd.DataFrame) -> bool:
-    """Return whether rows of nodes.csv have several senders that keep their phase for a run."""
-    return bool(nodes["count"][nodes["pattern"].isin((PERIODIC, IRREGULAR))].sum() > 1)
+def round_of(tables: Tables, flow: Flow, point: int) -> Mapping[str, Any]:
+    """Return the round of the workload that a flow is, as the scenario has it; empty if none."""
+    if flow.activity.name == "transactions":
+        for load in tables.scenario(point).get("workload", {}).get("rounds", ()):
+            if str(load.get("label")) == flow.group:
+                return dict(load)
+    return {}
+
+
+@once
+def count_messages(tables: Tables, flow: Flow, point: int) -> float:
+    """Return the number of a flow's operations at a point, with the copies of a message as one.
+
+    Where messages have different numbers of copies, this is Kish's effective sample size.
+    """
+    rows = operations(tables, flow, point).positions
+    share = tables.shares.get(flow.activity.name, 1.0)
+    if not flow.activity.subscriber or not len(rows):
+        return len(rows) / share
+    copies = np.bincount(pd.factorize(trials.of_table(tables, flow.activity).messages[rows])[0])
+    further_copies = (copies * (copies - 1)).sum() / len(rows) / share  # that a row has on average
+    return float(len(rows) / share / (1 + further_copies))
 
 
 @once
@@ -236,6 +254,7 @@ def _columns(tables: Tables, activity: Activity) -> tuple[NDArray[Any], ...]:
         np.where(is_answered, rows["latency_s"].to_numpy(dtype=float), np.inf),
         activity.is_good(rows).to_numpy(dtype=bool),
         is_pending(rows).to_numpy(dtype=bool),
+        np.arange(len(rows)),
     )
 
 

@@ -52,6 +52,7 @@ class Activity(Subject):
     words: Sequence[str] = ("outcome",)  # the columns that say what it was and how it ended
     whom: str  # the column of the node that is affected if it fails
     subscriber = ""  # the column of the subscriber that it is for, if any
+    sender = ""  # the column of the node that began it, if that is not `whom`
 
     ratio = "success"  # the quantity that is 1 for a success, else 0
     good, bad = "succeeded", "failed"  # as heads of columns and cards

@@ -69,7 +69,8 @@ def blocking(load: float, places: int) -> float:
     return float(1 - 1 / (empty + load))
 
 
-def _traffic(duration: str, **publishers: Any) -> dict[str, Any]:
+def make_traffic(duration: str, **publishers: Any) -> dict[str, Any]:
+    """Return a scenario with one group of publishers, at message level."""
     return {**MESSAGE_LEVEL, "traffic": {"duration": duration, "publishers": publishers}}
 
 
@@ -85,7 +86,7 @@ def _ledger(tps: int, timeout: str, block: int) -> dict[str, Any]:
 
 
 def _md1(load: float) -> Known:
-    traffic = _traffic("1min", count=1, arrivals="poisson", interval=f"{SERVICE / load:.6f}s")
+    traffic = make_traffic("1min", count=1, arrivals="poisson", interval=f"{SERVICE / load:.6f}s")
     waits = {MEAN: mean_wait(load), P95: wait_quantile(load, 0.95)}
     truths = {term: PATH + SERVICE * (1 + wait) for term, wait in waits.items()}
     return Known(f"md1-{100 * load:.0f}", {**traffic, **SLOW_BROKER}, truths, load)
@@ -110,19 +111,19 @@ def all_known() -> list[Known]:
         {"type": "crash", "node": "broker", "at": f"{start}s", "duration": "5s"}
         for start in (50, 150, 250)
     ]
-    limited = _traffic("2min", count=1, arrivals="poisson", interval="55556us")
+    limited = make_traffic("2min", count=1, arrivals="poisson", interval="55556us")
     return [
         *map(_md1, (0.3, 0.7, 0.9, 0.98, 1.05)),
         Known(
             "periodic-80",
-            {**_traffic("1min", count=40, interval="1s"), **SLOW_BROKER},
+            {**make_traffic("1min", count=40, interval="1s"), **SLOW_BROKER},
             {MEAN: PATH + SERVICE * (1 + periodic_wait(40, 1 / SERVICE))},
             0.8,
         ),
         # In each cycle of 600 s, a burst of an exponential minute has a geometric count.
         Known(
             "bursts",
-            _traffic("1h", count=5, arrivals="bursts", interval="1s"),
+            make_traffic("1h", count=5, arrivals="bursts", interval="1s"),
             {"throughput": 5 / (1 - math.exp(-1 / 60)) / 600},
         ),
         # A bucket of 20 tokens drops what a queue of 20 places would.
@@ -135,13 +136,16 @@ def all_known() -> list[Known]:
         # A reading waits for 0 to 7 further ones, and for the two round trips of a connection.
         Known(
             "batcher",
-            _traffic("1h", count=20, interval="5min", sleep=True, batch=8),
+            make_traffic("1h", count=20, interval="5min", sleep=True, batch=8),
             {MEAN: 3.5 * 300 + 5 * PATH},
         ),
         # In every 100 s, clients try again after 1, 2 and 4 s, and then connect in 20 ms.
         Known(
             "outage",
-            {**_traffic("5min", count=20, arrivals="poisson", interval="10s"), "faults": crashes},
+            {
+                **make_traffic("5min", count=20, arrivals="poisson", interval="10s"),
+                "faults": crashes,
+            },
             {"loss": (1 + 2 + 4 + 0.02) / 100},
         ),
         _key_verification(),
@@ -157,7 +161,7 @@ def all_known() -> list[Known]:
 def known_limit() -> tuple[dict[str, Any], str, dict[str, int]]:
     """Return a scenario, a key, and the highest value of the key that meets each condition."""
     interval = 4  # [s]
-    traffic = _traffic("1min", count=100, arrivals="poisson", interval=f"{interval}s")
+    traffic = make_traffic("1min", count=100, arrivals="poisson", interval=f"{interval}s")
     limits = {}
     for bound in (0.05, 0.115, 1.0):
         limits[f"{MEAN} < {bound}s"] = max(

@@ -6,31 +6,37 @@
 from __future__ import annotations
 
 import math
+import random
 import sys
 import tempfile
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import Iterator, Sequence
 
 import pandas as pd
 
+from .. import _core
 from .._base.heading import read_heading
 from .._base.text import digits, percent, print_table
 from .._find import limits
-from .._results import conditions, evaluator, gate, pooled_gate
+from .._results import conditions, evaluator, gate, merge, pooled_gate
 from .._results.intervals import PRINTED
 from .._runs import precision, sweeps
 from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario
-from .._runs.stages import Course, Stage, find_need
+from .._runs.stages import Stage, Study, find_need
+from .._runs.sweeps import Plan
+from .._store import manifest
 from .._subjects.tables import Tables
-from . import known_answers
+from . import known_answers, known_families
 from .known_answers import Known
 
 FACTORS = (0.5, 0.8, 0.9, 1.1, 1.25, 2.0)  # of the truth, which give the bounds: hard on purpose
 OVERLOAD_BOUNDS = (1, 2, 3, 5, 10, 20)  # [s] where the truth is infinite
-PLAIN_SEEDS = 10  # for each seed with `precision`, which costs far more
+PLAIN_RUNS = 10  # for each study with `precision`, which costs far more
+RUNS_OF_DRAW = PLAIN_RUNS + _core.MOST_RUNS_OF_SWEEP  # the run numbers that each draw may use
+LAST_DRAW = 2**31 // RUNS_OF_DRAW - 1
 NEGLECTED = 1e-6  # share of a truth: the formulas omit the microseconds of a packet on its link
 PRECISION = "5%"
 PLAIN, PRECISE, FIND = "plain run", "--precision", "find --precision"
@@ -57,23 +63,24 @@ class Observation:
 def run(out: Path, jobs: int | None, seeds: range, only: Sequence[str] = ()) -> pd.DataFrame:
     """Runs the scenarios, prints the error rates, and writes theory.csv. @return its rows
 
+    @param seeds the draws. Each has run numbers of its own, and chooses the families' parameters
     @param only the names of some scenarios, and `find` for the searches; none: all
     @throws ValueError for another name
     """
-    scenarios = known_answers.all_known()
-    names = [*(known.name for known in scenarios), "find"]
+    names = [*(known.name for known in _draw_scenarios(0)), "find"]
     for name in only:
         if name not in names:
             raise ValueError(f"--only: expected one of {', '.join(names)}, got '{name}'")
+    if seeds[-1] > LAST_DRAW:
+        raise ValueError(f"--seeds: expected at most {LAST_DRAW}, got '{seeds[-1]}'")
     out.mkdir(parents=True, exist_ok=True)
     observations: list[Observation] = []
     with SERVERS.kept():
         for seed in seeds:
-            for known in scenarios:
+            for known in _draw_scenarios(seed):
                 if known.name in (only or names):
                     print(f"seed {seed}: {known.name}", file=sys.stderr, flush=True)
-                    plain_seeds = range(PLAIN_SEEDS * seed, PLAIN_SEEDS * (seed + 1))
-                    observations += observe_plain(known, plain_seeds, jobs)
+                    observations += observe_plain(known, seed, jobs)
                     observations += observe_precise(known, seed, jobs)
             if "find" in (only or names):
                 print(f"seed {seed}: find", file=sys.stderr, flush=True)
@@ -85,39 +92,60 @@ def run(out: Path, jobs: int | None, seeds: range, only: Sequence[str] = ()) -> 
     return rows
 
 
-def observe_plain(known: Known, seeds: range, jobs: int | None) -> Iterator[Observation]:
-    """Yield the intervals and verdicts of a single run with each seed."""
-    scenario = Scenario.of({**known.scenario, "sweep": {"seed": list(seeds)}})
+def _draw_scenarios(seed: int) -> list[Known]:
+    return [*known_answers.all_known(), *known_families.draw(random.Random(seed))]
+
+
+def _skip_runs(plan: Plan, count: int) -> Plan:
+    """Return a plan whose runs have later numbers. ns-3 makes only these independent, not seeds."""
+    (point,) = plan.points
+    costs = {}
+    for task, cost in plan.costs.items():
+        digest = manifest.run_digest(point.yaml, count + task.run, "", False, point.components)
+        costs[replace(task, run=count + task.run, digest=digest)] = cost
+    return replace(plan, costs=costs)
+
+
+def observe_plain(known: Known, seed: int, jobs: int | None) -> Iterator[Observation]:
+    """Yield the intervals and verdicts of some single runs."""
+    scenario = Scenario.of({**known.scenario, "sweep": {"repetitions": PLAIN_RUNS}})
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
-        plan = sweeps.make_plan(scenario.core, folder)
+        plan = _skip_runs(sweeps.make_plan(scenario.core, folder), seed * RUNS_OF_DRAW)
         precision.make_runs([plan], jobs)
-        tables = precision.merge_runs(plan, plan.out)
+        # Each run becomes a point, so that it is judged by itself.
+        runs = [
+            (replace(plan.points[0], number=number), Path(task.folder))
+            for number, task in enumerate(plan.tasks, 1)
+        ]
+        merge.merge_tables(plan.out, runs)
+        tables = Tables(plan.out, [point for point, _ in runs])
         for figure in known.truths:
-            for point, seed in enumerate(seeds, 1):
+            for point in tables.runs:
                 yield _observe_interval(PLAIN, known, seed, figure, tables, point)
             for condition in _conditions(known, figure):
                 checks = gate.judge(evaluator.of(tables), conditions.parse(condition))
-                for seed, (check,) in zip(seeds, checks.values()):
+                for (check,) in checks.values():
                     yield _observe_verdict(PLAIN, known, seed, figure, check)
 
 
 def observe_precise(known: Known, seed: int, jobs: int | None) -> Iterator[Observation]:
     """Yield what `precision` gives for each figure and bound. Equal stages are run only once."""
-    scenario = Scenario.of({**known.scenario, "seed": seed, "precision": PRECISION}).core
+    scenario = Scenario.of({**known.scenario, "precision": PRECISION}).core
     heading = read_heading(scenario.to_yaml())
     planner = partial(sweeps.make_plan, scenario)
     stages: dict[Stage, Tables] = {}
 
     def answer(figure: str, condition: str = "") -> Tables:
-        course = Course(scenario, 1, heading.budget)
+        study = Study({1: scenario}, 1, heading.budget)
         question = heading._replace(terms=(figure,), requirement=condition)
         while True:
-            if course.stage not in stages:
-                plan = precision.plan_stage(planner, Path(folder), point, course)
-                precision.make_runs([plan], jobs)
-                stages[course.stage] = precision.merge_runs(plan, Path(folder, str(len(stages))))
-            if not course.advance(find_need(stages[course.stage], question)):
-                return stages[course.stage]
+            stage = study.stage(1)
+            if stage not in stages:
+                plan = precision.plan_stage(planner, Path(folder), point, study)
+                precision.make_runs([_skip_runs(plan, seed * RUNS_OF_DRAW + PLAIN_RUNS)], jobs)
+                stages[stage] = precision.merge_runs(plan, Path(folder, str(len(stages))))
+            if not study.advance({1: find_need(stages[stage], question)}):
+                return stages[stage]
 
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         (point,) = planner(folder).points
@@ -132,9 +160,11 @@ def observe_precise(known: Known, seed: int, jobs: int | None) -> Iterator[Obser
 def observe_limits(seed: int, jobs: int | None) -> Iterator[Observation]:
     """Yield the range that `find` gives for each known limit."""
     scenario, key, truths = known_answers.known_limit()
+    # A search chooses its own run numbers. Seeds are unrelated only if they are drawn at random.
+    far_seed = random.Random(seed).randrange(1, 2**31)
     for condition, truth in truths.items():
         # A small budget makes the range wider, and no more likely to be wrong.
-        settings = {"seed": seed, "precision": PRECISION, "budget": "5s"}
+        settings = {"seed": far_seed, "precision": PRECISION, "budget": "5s"}
         limit = limits.find({**scenario, **settings}, key, condition, jobs=jobs)
         low, high = (math.nan if end is None else end for end in limit.range)
         yield Observation(FIND, "find", 0.0, seed, condition, truth, low, low, high)
@@ -143,8 +173,8 @@ def observe_limits(seed: int, jobs: int | None) -> Iterator[Observation]:
 def _conditions(known: Known, figure: str) -> list[str]:
     truth = known.truths[figure]
     bounds = OVERLOAD_BOUNDS if math.isinf(truth) else [factor * truth for factor in FACTORS]
-    sign = ">" if figure == "throughput" else "<"
-    unit = "" if figure in ("throughput", "loss") else "s"
+    sign = ">" if figure.endswith("throughput") else "<"
+    unit = "" if figure.endswith(("throughput", "loss")) else "s"
     return [f"{figure} {sign} {bound:.9f}{unit}" for bound in bounds]
 
 
@@ -177,18 +207,21 @@ def print_rates(rows: pd.DataFrame) -> None:
         cells = []
         for names, of_figure in of_method.groupby(["scenario", "figure"], sort=False):
             intervals, verdicts = _split(of_figure)
-            figures = (intervals["truth"].iloc[0], intervals["value"].mean())
+            figures = (intervals["truth"].mean(), intervals["value"].mean())
             cases = (intervals["covers"], verdicts["is_wrong"], verdicts["is_doubted"])
             numbers = [digits(number) if math.isfinite(number) else "∞" for number in figures]
             cells.append([*names, *numbers, *map(_count, cases)])
         doubted = "marked" if method == PLAIN else "undecided"
         head = ["scenario", "figure", "theory", "simulated", "covered", "wrong", doubted]
         print_table(f"{method} (times in seconds)", head, cells, head[:2])
-    totals = []
-    for text, flags in find_totals(rows).items():
-        if len(flags):
-            totals.append([text, _count(flags), percent(flags.mean())])
-    print_table("in total", ["measure", "count", "share"], totals, ["measure"])
+    is_drawn = rows["scenario"].isin(known_families.NAMES)
+    for title, part in (("fixed scenarios", rows[~is_drawn]), ("drawn scenarios", rows[is_drawn])):
+        totals = []
+        for text, flags in find_totals(part).items():
+            if len(flags):
+                totals.append([text, _count(flags), percent(flags.mean())])
+        if totals:
+            print_table(f"in total: {title}", ["measure", "count", "share"], totals, ["measure"])
 
 
 def find_totals(rows: pd.DataFrame) -> dict[str, pd.Series[bool]]:

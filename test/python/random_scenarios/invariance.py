@@ -16,6 +16,7 @@ from typing import Any, Iterator
 
 import iotledger as il
 from iotledger._results import conditions, gate
+from iotledger._results.intervals import PRINTED
 
 from .draw import Settings, to_yaml
 
@@ -172,6 +173,24 @@ def find_wrong_decisions(steady: Steady, term: str) -> Iterator[str]:
                 yield f"precision decides {condition} with {check.judged}, not {expected.judged}"
 
 
+def find_added_certainty(steady: Steady) -> Iterator[str]:
+    """Yield a fault if copies, or further periods, narrow the interval of a loss of zero."""
+
+    def bound(settings: Settings) -> float:
+        result = _run({**settings, "answer": "loss"})
+        value = result.answer.figures[0].evaluated[1]
+        return math.nan if value.number else value.chance(PRINTED).high
+
+    first = bound(steady.settings())
+    changes = {"further subscribers": {**steady.settings(), "traffic.subscribers": {"count": 5}}}
+    if not steady.is_random and steady.duration >= steady.interval:
+        changes["further periods"] = replace(steady, duration=LONGER * steady.duration).settings()
+    for change, settings in changes.items():
+        second = bound(settings)
+        if second * MARGIN < first:
+            yield f"{change} lower the bound of a loss of zero from {first} to {second}"
+
+
 def find_wrong_winner(steady: Steady) -> Iterator[str]:
     """Yield a fault if a sweep's best points lack the one with the lowest latency in its rows."""
     scenario = il.Scenario.parse(to_yaml({**steady.settings(), "answer": "mean latency"}))
@@ -221,6 +240,7 @@ def find_faults(number: int) -> list[str]:
             "node": source.choice(("broker", "subscriber1", f"publisher1.{steady.name}")),
         }
         faults += find_improvements(steady, fault, source.choice((1, 5, 20)))
+        faults += find_added_certainty(steady)
     if source.random() < 0.25:
         faults += find_wrong_decisions(steady, source.choice(TERMS))
     if number % 4 == 3:

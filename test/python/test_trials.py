@@ -1,0 +1,194 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Intervals count independent trials: not the copies of a message, nor the periods of a sender."""
+
+import math
+import random
+
+import numpy as np
+import pytest
+from scipy import stats
+
+import iotledger as il
+from iotledger._results.clusters import Clusters, PercentileBounds, ShareBounds
+from iotledger._results.intervals import Ranks
+from iotledger._subjects import tables
+from iotledger.reproduce import known_answers, known_families, theory
+
+MESSAGE_LEVEL = {"network": {"fidelity": "message"}}
+# An M/D/1/10 queue at 83 % load, which loses 0.63 %. With this seed, the run loses nothing.
+LIMITED = {
+    **MESSAGE_LEVEL,
+    "seed": 5,
+    "mqtt": {"rateLimit": {"publishes": 10}},
+    "traffic": {"duration": "30s", "publishers": {"arrivals": "poisson", "interval": "120ms"}},
+}
+# Two messages collide in 4 % of the runs, so the p99 latency is 35 ms. Otherwise it is 25 ms.
+TWO_SENSORS = {
+    **MESSAGE_LEVEL,
+    **known_answers.SLOW_BROKER,
+    "seed": 48271,
+    "traffic": {"duration": "1min", "publishers": {"count": 2, "interval": "1s"}},
+}
+
+
+def copies(trials, count):
+    return Clusters(np.repeat(np.arange(trials), count), math.nan)
+
+
+def first_check(scenario, condition, **options):
+    answer = il.run({**scenario, "require": condition}, **options).answer
+    return answer, answer.checks[1][0]
+
+
+@pytest.mark.parametrize("trials, lost", [(1, 0), (250, 0), (250, 3), (40, 39), (7, 7)])
+def test_a_share_of_copies_has_the_exact_bounds_of_its_messages(trials, lost):
+    hits = np.where(np.arange(trials) < lost, 20.0, 0.0)
+
+    interval = ShareBounds(copies(trials, 20), hits).interval(0.95)
+
+    assert tuple(interval) == pytest.approx(stats.binomtest(lost, trials).proportion_ci(0.95))
+
+
+@pytest.mark.parametrize("trials, share", [(20, 0.5), (100, 0.95), (100, 0.99), (700, 0.99)])
+def test_a_percentile_of_copies_has_the_interval_of_the_ranks_of_its_messages(trials, share):
+    values = np.random.default_rng(trials).exponential(size=trials)
+
+    interval = PercentileBounds(copies(trials, 5), np.repeat(values, 5), share).interval(0.95)
+
+    assert interval == Ranks(np.sort(values), share).interval(0.95)
+
+
+@pytest.mark.parametrize("usual, rare", [(0.0, 0.05), (0.05, 0.02), (0.3, 0.1)])
+def test_the_bounds_cover_a_share_that_some_rare_trials_raise(usual, rare):
+    """Most senders lose a share of their messages, and some lose all."""
+    generator, clusters = np.random.default_rng(1), copies(30, 50)
+    truth = rare + (1 - rare) * usual
+
+    covered = 0
+    for _ in range(400):
+        hits = generator.binomial(50, np.where(generator.random(30) < rare, 1.0, usual))
+        low, high = ShareBounds(clusters, hits.astype(float)).interval(0.95)
+        covered += low <= truth <= high
+
+    assert covered >= 0.95 * 400
+
+
+def test_the_formula_of_periodic_waits_is_that_of_a_queue_with_random_phases():
+    sources, period = 5, 12
+    phases = np.sort(np.random.default_rng(1).uniform(0, period, (20_000, sources)))
+    wait, waits = np.zeros(len(phases)), []
+    gaps = np.diff(phases, append=phases[:, :1] + period)
+    for gap in [*gaps.T, *gaps.T]:  # Lindley's recursion, of which the first period is a warm-up
+        wait = np.maximum(wait + 1 - gap, 0)
+        waits.append(wait)
+
+    for time in (0.3, 0.9, 1.5):
+        share = np.mean(np.array(waits[sources:]) > time)
+        assert known_families.periodic_tail(sources, period, time) == pytest.approx(share, rel=0.08)
+
+
+@pytest.mark.parametrize("most_rows, widest", [(tables.MOST_ROWS, 1.001), (2000, 2.5)])
+def test_copies_do_not_make_a_loss_of_zero_more_certain(monkeypatch, most_rows, widest):
+    """In a sample of the rows, the messages differ in their numbers of copies."""
+    monkeypatch.setattr(tables, "MOST_ROWS", most_rows)
+    scenario = {**LIMITED, "traffic.subscribers.count": 20, "require": "loss < 0.1%"}
+
+    result = il.run({**scenario, "answer": ["loss", "delivery rate"]})
+
+    bound = stats.binomtest(0, result.telemetry["sent_s"].nunique()).proportion_ci().high
+    loss, delivery = (figure.evaluated[1].interval() for figure in result.answer.figures)
+    assert known_answers.blocking(10 / 12, 10) < 0.999 * bound < loss.high < widest * bound
+    assert delivery.low == pytest.approx(1 - loss.high)
+    assert "This verdict is unreliable" in result.answer.sentences[0]
+
+
+@pytest.mark.parametrize(
+    "condition",
+    ["p99 latency < 30ms", "p99 telemetry.in-broker < 25ms", "loss < 5%"],
+)
+def test_one_run_of_two_periodic_senders_is_two_trials(condition):
+    _, check = first_check(TWO_SENSORS, condition)
+
+    assert check.passed and "phases" in check.caveat
+
+
+def test_each_group_of_publishers_has_its_own_trials():
+    groups = [{"count": 2, "interval": "100ms"}, {"arrivals": "poisson", "interval": "100ms"}]
+    scenario = {**MESSAGE_LEVEL, "traffic": {"duration": "20s", "publishers": groups}}
+    condition = "traffic.publishers[0] loss < 5% and traffic.publishers[1] loss < 5%"
+
+    periodic, poisson = il.run({**scenario, "require": condition}).answer.checks[1]
+
+    assert "phases" in periodic.caveat and not poisson.caveat
+
+
+def test_a_sender_that_meets_no_other_has_a_trial_for_each_message():
+    _, check = first_check({**TWO_SENSORS, "traffic.publishers.count": 1}, "loss < 10%")
+
+    assert check.passed and not check.caveat
+
+
+def test_the_interval_of_a_mean_allows_for_collisions_that_the_run_lacks():
+    busy = {**TWO_SENSORS, "traffic.publishers.interval": "50ms", "traffic.duration": "5s"}
+    busy |= {"answer": ["mean latency"], "sweep": {"repetitions": 1}, "seed": 3}
+    truth = known_answers.PATH + 0.02 * (1 + known_answers.periodic_wait(2, 2.5))
+
+    value = il.run(busy).answer.figures[0].evaluated[1]
+
+    assert value.number == pytest.approx(0.025, rel=0.01)  # no collision
+    assert value.number < truth < value.interval().high
+
+
+@pytest.mark.parametrize("is_periodic", [True, False])
+def test_a_program_keeps_its_phase_if_its_gaps_are_equal(is_periodic):
+    async def meter(node):
+        while True:
+            await node.sleep(0.1 if is_periodic else node.random.exponential(0.1))
+            await node.publish("meter", "1", qos=1)
+
+    devices = {"duration": "10s", "meter": {"program": meter, "count": 2}}
+
+    _, check = first_check({**MESSAGE_LEVEL, "devices": devices}, "loss < 10%")
+
+    assert check.passed and ("phases" in check.caveat) is is_periodic
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("fidelity", ["message", "packet"])
+def test_precision_repeats_periodic_senders_until_their_rare_collisions_show(fidelity):
+    """One message in ten waits for over 10 ms."""
+    publishers = {"count": 2, "interval": "100ms"}
+    scenario = {**TWO_SENSORS, "traffic": {"duration": "1s", "publishers": publishers}}
+
+    answer, check = first_check(
+        {**scenario, "network.fidelity": fidelity}, "p95 latency < 28ms", precision=0.05
+    )
+
+    assert not check.passed and answer.runs[1] > 10
+    assert answer.stage == f"{answer.runs[1]} runs of 1 s"
+
+
+@pytest.mark.long
+def test_runs_that_lack_every_collision_are_undecided():
+    answer, check = first_check(
+        {**TWO_SENSORS, "budget": "1s"}, "p99 latency < 30ms", precision=0.05
+    )
+
+    assert check.value == pytest.approx(0.025, rel=0.01) and check.is_undecided
+    assert answer.sentences[0].startswith("Undecided")
+
+
+@pytest.mark.long
+def test_few_verdicts_about_the_drawn_families_are_wrong(tmp_path):
+    rows = theory.run(tmp_path, None, range(7, 8), known_families.NAMES)
+
+    wrong = rows.dropna(subset="bound").groupby("method")["is_wrong"].mean()
+    assert wrong[theory.PLAIN] <= 0.03 and wrong[theory.PRECISE] <= 0.01
+
+
+def test_each_draw_of_the_families_has_other_parameters():
+    first, second = (known_families.draw(random.Random(seed)) for seed in (1, 2))
+
+    assert all(one.truths != other.truths for one, other in zip(first, second))
