@@ -22,19 +22,19 @@ QUEUE = {
         "publishers": {"count": 1, "payload": "1000B", "arrivals": "poisson", "interval": "100ms"},
     },
 }
-SEEDS = 200
+RUNS = 200
 
 
 @pytest.fixture(scope="module")
 def runs():
-    """The telemetry of a run with each seed."""
-    return [il.run({**QUEUE, "seed": seed}).telemetry for seed in range(1, SEEDS + 1)]
+    """The telemetry of each of many independent runs."""
+    return [rows for _, rows in il.sweep(QUEUE, repetitions=RUNS).telemetry.groupby("run")]
 
 
 def groups(count):
-    """As many sets of runs as there are seeds, each of `count` different runs."""
+    """As many sets of runs as there are runs, each of `count` different runs."""
     draw = np.random.default_rng(1)
-    return [draw.choice(SEEDS, count, replace=False) for _ in range(SEEDS)]
+    return [draw.choice(RUNS, count, replace=False) for _ in range(RUNS)]
 
 
 def long_run_mean(runs):
@@ -63,8 +63,8 @@ def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetition
         )
         hits += abs(found["mean"] - truth) <= found["ci95"]
 
-    print(f"{hits} of {SEEDS} intervals of {repetitions} repetitions contain {truth:.3f} s")
-    assert hits >= 0.88 * SEEDS
+    print(f"{hits} of {RUNS} intervals of {repetitions} repetitions contain {truth:.3f} s")
+    assert hits >= 0.88 * RUNS
 
 
 @pytest.mark.parametrize("repetitions", [5, 30])
@@ -86,7 +86,7 @@ def test_the_interval_is_of_the_printed_mean_where_runs_with_more_messages_are_s
 
 @pytest.mark.parametrize("repetitions", [1, 2, 5])
 @pytest.mark.long
-def test_few_results_that_differ_only_in_their_seeds_are_called_different(runs, repetitions):
+def test_few_results_that_differ_only_in_their_runs_are_called_different(runs, repetitions):
     means = np.array([run["latency_s"].mean() for run in runs])
 
     verdicts = [
@@ -95,8 +95,8 @@ def test_few_results_that_differ_only_in_their_seeds_are_called_different(runs, 
     ]
 
     different = verdicts.count("higher") + verdicts.count("lower")
-    print(f"{different} of {SEEDS} pairs of {repetitions} repetitions are called different")
-    assert different <= 0.1 * SEEDS
+    print(f"{different} of {RUNS} pairs of {repetitions} repetitions are called different")
+    assert different <= 0.1 * RUNS
 
 
 def test_a_single_run_prints_no_interval_and_gets_no_verdict(tmp_path, capfd):

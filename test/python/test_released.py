@@ -303,7 +303,7 @@ def test_a_stored_study_with_precision_resumes(stored, name, monkeypatch):
 
     assert cli.main([*PRECISION, "--keep", "--out", name]) == 0
 
-    assert len(staged) > 10 and staged.keys() <= runs_in(stored / name).keys()
+    assert len(staged) > 10 and staged.items() <= runs_in(stored / name).items()
     assert il.Result(name).telemetry["run"].nunique() >= 10
 
 

@@ -15,6 +15,7 @@ import pandas as pd
 
 from .._base.definitions import ATTACKS, BATTERY, CAUSE, LATENCY, LOSS, SUCCESS, THROUGHPUT
 from .._base.heading import Heading
+from .._base.points import unquoted
 from .._base.text import listed
 from .._subjects import failures, idle, offline, transactions
 from .._subjects.anchors import Anchors
@@ -212,7 +213,10 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         [*warnings, *filter(None, [tables.tell_shares()])],
         checks,
         answer_table.of_checks(checks, tables) if checks else None,
-        {point.number: dict(point.values) for point in tables.points},
+        {
+            point.number: {key: unquoted(text) for key, text in point.values.items()}
+            for point in tables.points
+        },
         max(map(len, tables.runs.values())),
         tables.unfinished,
         [failure[0] for failure in reader.failures if len(tables.points) == 1],

@@ -45,8 +45,6 @@ def write(
     for point, text in marks:
         place = places.one(point)
         notes.append(f"With {place}: {text}." if place else f"{text}.")
-    if heading.budget and not heading.precision:
-        notes.append("budget has no effect without precision.")
     return notes
 
 
