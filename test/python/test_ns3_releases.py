@@ -77,3 +77,13 @@ def test_objects_are_made_by_create_object():
     assert is_object("MqttBroker") and not is_object("Packet")
     assert [(name, made) for name, text in sources().items()
             for made in re.findall(r"(?<![.>])\bCreate<(\w+)>\(", text) if is_object(made)] == []
+
+
+@pytest.mark.parametrize("name", ["libiot-ledger-base.so", "libns3-iot-ledger.so", "libns3.37-iot-ledger-debug.so",
+                                  "libns3-dev-iot-ledger-default.so", "libns3.48-iot-ledger.so"])
+def test_the_digest_of_the_program_finds_its_library_wherever_it_was_built(name):
+    from iotledger._store import manifest
+
+    loaded = ["libns3.37-core-debug.so", "libns3-iot-ledger-fabric.so", "libns3-iot-ledger-wifi.so", name]
+
+    assert manifest.MAIN_LIBRARY.search("".join(f"r-xp /lib/{file}\n" for file in loaded))[0] == f"/lib/{name}"

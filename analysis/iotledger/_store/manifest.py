@@ -74,13 +74,17 @@ def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[
     return digest.hexdigest()
 
 
+# In a source directory, installed, or in an ns-3 tree, which adds its version and its build profile.
+MAIN_LIBRARY = re.compile(r"/.*/(libiot-ledger-base|libns3[^/]*-iot-ledger(?!-fabric|-wifi)[^/]*)\.so$", re.MULTILINE)
+
+
 def _libraries(components: frozenset[str]) -> list[Path]:
     """Our main library, and those that have the components. One that is missing is built."""
     try:
         maps = Path("/proc/self/maps").read_text(encoding="utf-8")
     except OSError:
         return []
-    found = re.search(r"/.*/(libiot-ledger-base|libns3-iot-ledger)\.so$", maps, re.MULTILINE)
+    found = MAIN_LIBRARY.search(maps)
     if not found:
         return []
     from .. import _core
