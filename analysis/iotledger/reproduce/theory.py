@@ -33,7 +33,7 @@ from . import known_answers, known_families
 from .known_answers import Known
 
 FACTORS = (0.5, 0.8, 0.9, 1.1, 1.25, 2.0)  # of the truth, which give the bounds: hard on purpose
-OVERLOAD_BOUNDS = (1, 2, 3, 5, 10, 20)  # [s] where the truth is infinite
+OVERLOAD_BOUNDS = (1.0, 2.0, 3.0, 5.0, 10.0, 20.0)  # [s] where the truth is infinite
 PLAIN_RUNS = 10  # for each study with `precision`, which costs far more
 RUNS_OF_DRAW = PLAIN_RUNS + _core.MOST_RUNS_OF_SWEEP  # the run numbers that each draw may use
 LAST_DRAW = 2**31 // RUNS_OF_DRAW - 1
@@ -172,7 +172,9 @@ def observe_limits(seed: int, jobs: int | None) -> Iterator[Observation]:
 
 def _conditions(known: Known, figure: str) -> list[str]:
     truth = known.truths[figure]
-    bounds = OVERLOAD_BOUNDS if math.isinf(truth) else [factor * truth for factor in FACTORS]
+    bounds = [*OVERLOAD_BOUNDS] if math.isinf(truth) else [factor * truth for factor in FACTORS]
+    if figure.endswith("loss"):
+        bounds = [bound for bound in bounds if bound < 1]
     sign = ">" if figure.endswith("throughput") else "<"
     unit = "" if figure.endswith(("throughput", "loss")) else "s"
     return [f"{figure} {sign} {bound:.9f}{unit}" for bound in bounds]
