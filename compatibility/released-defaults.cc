@@ -8,6 +8,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
+#include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-schema.h"
 
@@ -557,6 +558,102 @@ class Forgetter
     ScenarioParts m_parts;
 };
 
+/// @return how many single values in the maps below a key were a default in a release.
+std::size_t
+CountReleasedDefaults(const ScenarioValue& value, const std::string& name)
+{
+    std::size_t count = value.IsScalar() && HasDefault(name, value) ? 1 : 0;
+    for (const auto& entry : value.entries)
+    {
+        count += CountReleasedDefaults(entry.value, JoinKey(name, entry.key));
+    }
+    return count;
+}
+
+/**
+ * @return whether the broker's costs are as releases up to 1.0.0-3 stored them: both of the main
+ * costs are there, one has the default of then, and neither has today's.
+ * @param overrides the costs that no file has set, whose values say nothing about its release
+ */
+bool
+HasFormerBrokerCosts(const ScenarioValue& scenario, const std::vector<std::string>& overrides = {})
+{
+    bool hasFormer = false;
+    for (const char* key : {"mqtt.packetCost", "mqtt.deliveryCost"})
+    {
+        const auto* cost = scenario.FindPath(key);
+        const bool isOfFile = cost && !IsAmong(key, overrides);
+        if (!cost || (isOfFile && cost->text == ScenarioSchema::Get(key).GetDefault()))
+        {
+            return false;
+        }
+        hasFormer = hasFormer || (isOfFile && cost->text == GetReleasedDefaults(key).front());
+    }
+    return hasFormer;
+}
+
+/// @return the value of mqtt.profile that is @p name, at any point of a sweep; null if none is.
+const ScenarioValue*
+FindBrokerProfile(const ScenarioValue& scenario, const std::string& name)
+{
+    const auto* sweep = scenario.Find("sweep");
+    if (const auto* axis = sweep ? sweep->Find("mqtt.profile") : nullptr)
+    {
+        const auto isName = [&name](const ScenarioValue& value) { return value.text == name; };
+        const auto found = std::find_if(axis->items.begin(), axis->items.end(), isName);
+        return found == axis->items.end() ? nullptr : &*found;
+    }
+    const auto* profile = scenario.FindPath("mqtt.profile");
+    return profile && profile->text == name ? profile : nullptr;
+}
+
+/// Takes out the costs that had no effect next to the profile mosquitto, and says so.
+void
+ForgetIdleBrokerCosts(ScenarioValue& scenario, std::vector<Diagnostic>& warnings)
+{
+    const auto* profile = FindBrokerProfile(scenario, "mosquitto");
+    if (!profile)
+    {
+        return;
+    }
+    auto mqtt = GetField(scenario, "mqtt");
+    std::vector<std::string> overrides;
+    std::vector<std::string> idle;
+    for (const std::string field : {"packetCost", "deliveryCost", "connectCost", "subscribeCost"})
+    {
+        const auto key = "mqtt." + field;
+        const auto* cost = scenario.FindPath(key);
+        if (cost && cost->location.line == 0)
+        {
+            overrides.push_back(key);
+        }
+        else if (cost && cost->text != ScenarioSchema::Get(key).GetDefault())
+        {
+            idle.push_back(key);
+            mqtt.Erase(field);
+        }
+    }
+    if (!HasFormerBrokerCosts(scenario, overrides))
+    {
+        return;
+    }
+    std::string reason = "mosquitto keeps its own costs, because these had no effect with a "
+                         "profile in the releases that stored such values:";
+    for (const auto& key : idle)
+    {
+        reason += (key == idle.front() ? " " : ", ") + key;
+    }
+    warnings.push_back(Diagnostic::Because(DiagnosticCode::CHANGED_DEFAULT,
+                                           profile->location,
+                                           "mqtt.profile",
+                                           reason,
+                                           "delete them, or delete mqtt.profile to apply them"));
+    if (GetField(mqtt, "profile").text == "mosquitto") // else only some points of a sweep have it
+    {
+        scenario.Put("mqtt", std::move(mqtt));
+    }
+}
+
 } // namespace
 
 const std::vector<std::string>&
@@ -572,7 +669,33 @@ ForgetReleasedDefaults(ScenarioValue& scenario)
 {
     Forgetter forgetter(scenario);
     forgetter.Visit(scenario, "");
-    return std::move(forgetter.warnings);
+    auto warnings = std::move(forgetter.warnings);
+    if (const auto* profile = FindBrokerProfile(scenario, "none"))
+    {
+        warnings.push_back(Diagnostic::Because(DiagnosticCode::CHANGED_DEFAULT,
+                                               profile->location,
+                                               "mqtt.profile",
+                                               "none is deprecated, and now means mosquitto"));
+    }
+    ForgetIdleBrokerCosts(scenario, warnings);
+    return warnings;
+}
+
+void
+KeepFormerBrokerCosts(ScenarioValue& resolved)
+{
+    const auto* profile = resolved.FindPath("mqtt.profile");
+    if (profile && profile->text == "mosquitto" && HasFormerBrokerCosts(resolved))
+    {
+        resolved.PutPath("mqtt.profile", ScenarioValue::MakeScalar("none"));
+    }
+}
+
+bool
+ListsReleasedDefaults(const ScenarioValue& scenario)
+{
+    constexpr std::size_t BULK = 20; // the resolved scenarios of all releases have over 40
+    return CountReleasedDefaults(scenario, "") >= BULK;
 }
 
 } // namespace iotledger

@@ -8,6 +8,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/input-file.h"
+#include "ns3/released-defaults.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
@@ -219,10 +220,24 @@ class ResolvedWriter
 
 } // namespace
 
-std::string
-WriteResolvedYaml(const ScenarioPoint& point, const ScenarioValue* sweep)
+ScenarioValue
+PrintResolved(const ScenarioPoint& point, const ScenarioValue* sweep)
 {
-    return ResolvedWriter(point).Write(point.Print(sweep));
+    auto printed = point.Print(sweep);
+    KeepFormerBrokerCosts(printed);
+    return printed;
+}
+
+std::string
+WriteResolvedYaml(const ScenarioPoint& point)
+{
+    return WriteResolvedYaml(point, PrintResolved(point));
+}
+
+std::string
+WriteResolvedYaml(const ScenarioPoint& point, const ScenarioValue& printed)
+{
+    return ResolvedWriter(point).Write(printed);
 }
 
 } // namespace iotledger

@@ -18,6 +18,8 @@
 #include "ns3/scenario-yaml.h"
 #include "ns3/secret-keys.h"
 #include "ns3/section.h"
+#include "ns3/stored-sweep-check.h"
+#include "ns3/stored-sweep.h"
 #include "ns3/sweep-defaults.h"
 
 #include <algorithm>
@@ -137,7 +139,7 @@ Scenario::Scenario(ScenarioValue written)
 Scenario
 Scenario::Load(const std::string& path, const ScenarioOverrides& overrides)
 {
-    return FromWritten(ReadScenarioFile(path), overrides);
+    return FromRead(ReadScenarioFile(path), overrides);
 }
 
 Scenario
@@ -145,13 +147,33 @@ Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::
 {
     ScenarioValue written = ReadScenarioFile(path);
     written.Inherit(ReadScenarioYaml(yaml, {source, 0}));
-    return FromWritten(std::move(written), overrides);
+    return FromRead(std::move(written), overrides);
 }
 
 Scenario
 Scenario::Parse(const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
-    return FromWritten(ReadScenarioText(yaml, source), overrides);
+    return FromRead(ReadScenarioText(yaml, source), overrides);
+}
+
+Scenario
+Scenario::FromRead(ScenarioValue written, const ScenarioOverrides& overrides)
+{
+    const auto warning = CheckStoredSweep(written);
+    auto scenario = FromWritten(std::move(written), overrides);
+    scenario.SetFileWarning(warning);
+    return scenario;
+}
+
+void
+Scenario::SetFileWarning(const std::optional<Diagnostic>& warning)
+{
+    m_fileWarning = warning;
+    if (warning)
+    {
+        m_diagnostics.insert(m_diagnostics.begin(), *warning);
+        m_warnings = ToLines(m_diagnostics);
+    }
 }
 
 Scenario
@@ -192,7 +214,9 @@ Scenario::Set(const std::string& key, const std::string& yaml, const std::string
 void
 Scenario::SetAll(const ScenarioOverrides& overrides)
 {
-    *this = FromWritten(m_written, overrides);
+    auto changed = FromWritten(m_written, overrides);
+    changed.SetFileWarning(m_fileWarning);
+    *this = std::move(changed);
 }
 
 const std::vector<std::string>&
@@ -228,23 +252,11 @@ Scenario::ToYaml() const
     {
         return WriteResolvedYaml(*m_point);
     }
-    ScenarioValue sweep = *m_written.Find("sweep");
-    for (auto& axis : sweep.entries)
+    if (m_sweepYaml.empty())
     {
-        for (auto& value : axis.value.items)
-        {
-            const auto expanded = ExpandValue(axis.key, value);
-            auto resolved = expanded;
-            ResolveFiles(resolved, ToSchemaName(axis.key));
-            if (WriteYamlLine(resolved) != WriteYamlLine(expanded)) // else a short form stays
-            {
-                value = std::move(resolved);
-            }
-        }
+        m_sweepYaml = WriteStoredSweep(*m_point, m_written, GetRepetitions());
     }
-    sweep.Erase("repetitions");
-    sweep.Put("repetitions", ScenarioValue::MakeScalar(std::to_string(GetRepetitions())));
-    return WriteResolvedYaml(*m_point, &sweep);
+    return m_sweepYaml;
 }
 
 std::set<std::string>

@@ -325,10 +325,6 @@ PrintOrdering(const ScenarioPoint& point, ScenarioValue& printed)
     {
         omitted = {BATCH_TIMEOUT, PREFERRED_BYTES};
     }
-    if (FindAxis(point, VERSION))
-    {
-        omitted.insert(omitted.end(), {"fabric.costs", "fabric.gossip.blockGossipEnabled"});
-    }
     for (const auto& key : omitted)
     {
         if (!IsGiven(point, key))

@@ -187,39 +187,5 @@ FillInLinkProfiles(ScenarioPoint& point)
     });
 }
 
-void
-ForgetSweptLinkValues(const ScenarioPoint& point, ScenarioValue& printed)
-{
-    const auto forget = [](const ScenarioFields& fields, const std::string& prefix, auto& link) {
-        for (const auto key : LINK_KEYS)
-        {
-            if (!fields.FindWritten(prefix + std::string(key)))
-            {
-                link.Erase(std::string(key));
-            }
-        }
-    };
-    const auto sweep = GetField(printed, "sweep");
-    if (sweep.Find(LINK + "profile") || (sweep.Find(LINK + "rate") && point.Find(LINK + "profile")))
-    {
-        auto link = *printed.FindPath("network.link");
-        forget(point, LINK, link);
-        printed.PutPath("network.link", link);
-    }
-    const auto isOfEntry = [](const ScenarioEntry& axis) {
-        return axis.key != "network.links" && axis.key.rfind("network.links", 0) == 0;
-    };
-    if (std::any_of(sweep.entries.begin(), sweep.entries.end(), isOfEntry))
-    {
-        auto links = GetField(printed, "network.links");
-        const auto entries = point.GetEntries("network.links");
-        for (std::size_t i = 0; i < entries.size(); ++i)
-        {
-            forget(entries[i], "", links.items.at(i));
-        }
-        printed.PutPath("network.links", links);
-    }
-}
-
 } // namespace iotledger
 } // namespace ns3

@@ -48,10 +48,6 @@ struct LinkProfile
 /// written. A `rate` that is written holds for both directions. @throws ScenarioError
 void FillInLinkProfiles(ScenarioPoint& point);
 
-/// Takes these values out of the scenario that is printed back, if its sweep changes them. They
-/// would count as written when that text is run.
-void ForgetSweptLinkValues(const ScenarioPoint& point, ScenarioValue& printed);
-
 } // namespace iotledger
 } // namespace ns3
 

@@ -284,11 +284,6 @@ class NetworkSection : public Section
             CheckTopology(point);
         }
     }
-
-    void Print(const ScenarioPoint& point, ScenarioValue& printed) const override
-    {
-        ForgetSweptLinkValues(point, printed);
-    }
 };
 
 const NetworkSection NETWORK_SECTION("network");

@@ -55,6 +55,11 @@ class Override(SimpleNamespace):
         return Override(key, value if equals else None)
 
 
+def Places(scenario):
+    """No default here depends on another key, so a scenario's own text has them all."""
+    return scenario
+
+
 def install():
     """Puts this module in the simulator's place, for the rest of the process."""
     sys.modules["iotledger._core"] = iotledger._core = sys.modules[__name__]

@@ -105,6 +105,7 @@ def test_a_question_and_a_requirement_keep_the_runs_of_an_earlier_release(stored
     assert sweeps.begin(plan, replace=False) == [] and '\nquestion: "Why?"\n' in plan.scenario_yaml
 
 
+@pytest.mark.long
 def test_resolved_scenarios_run(stored):
     for path in sorted((stored / "scenarios").glob("*.yaml")):
         scenario = il.Scenario.load(path)

@@ -40,11 +40,7 @@ SWEEPABLE = {
 
 
 def points_of(scenario):
-    """The resolved scenarios, without the time limit, which a stored sweep has only once."""
-    return [
-        [line for line in point.yaml.splitlines() if not line.startswith("timeLimit")]
-        for point in expand(scenario.core)
-    ]
+    return [point.yaml for point in expand(scenario.core)]
 
 
 @pytest.mark.long

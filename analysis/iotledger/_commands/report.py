@@ -25,7 +25,8 @@ def add_parser(commands: Commands) -> None:
         "--methods",
         action="store_true",
         help="print only a paragraph for the methods section of a paper: the versions, fidelity, "
-        "seeds, confidence intervals, origin of the costs, and citation",
+        "seeds, confidence intervals, origin of the costs, the command that repeats the study, and "
+        "citation",
     )
     report.set_defaults(command=execute)
 

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any, Mapping
 
 from .._base.heading import Heading
@@ -14,6 +15,7 @@ from .._subjects.tables import Tables
 from .._trust import trust
 from .._trust.remarks import Cost, capital
 from .answer_marks import tell_runs
+from .repetition import Repetition
 
 # As CITATION.cff has them.
 AUTHORS = "The iot-ledger authors"
@@ -25,25 +27,43 @@ LEVELS = {
 COMMIT_DIGITS = 12  # enough to be unique in any repository
 
 
-def of(tables: Tables, facts: Mapping[str, Any]) -> str:
-    """Return the paragraph of a result. @param facts its manifest"""
-    version = facts.get("versions", {}).get("iot-ledger", "")
+def of(tables: Tables, facts: Mapping[str, Any], folder: Path | None = None) -> str:
+    """Return the paragraph of a result, the command that repeats it, and the citation.
+
+    @param facts its manifest @param folder as the user has named it; by default, that of the tables
+    """
+    repetition = Repetition.from_result(folder or tables.folder, tables, facts)
+    versions = list(filter(None, repetition.versions))
     sentences = [
-        _tell_program(facts),
+        _tell_program(facts, repetition),
         _tell_fidelity(tables),
         _tell_cryptography(facts),
         _tell_runs(tables, facts),
         _tell_stages(tables, facts) if tables.is_staged else _tell_intervals(tables),
         *_tell_costs(tables),
     ]
-    title = f"{TITLE}, version {version}" if version else TITLE
+    title = f"{TITLE}, {noun(len(versions), 'versions')} {listed(versions)}" if versions else TITLE
     citation = f"[1] {AUTHORS}. {title}."
-    return " ".join(filter(None, sentences)) + f"\n\n{citation}"
+    paragraph = " ".join(filter(None, sentences))
+    return f"{paragraph}\n\n{_describe_repetition(repetition)}\n\n{citation}"
 
 
-def _tell_program(facts: Mapping[str, Any]) -> str:
+def _describe_repetition(repetition: Repetition) -> str:
+    first, *others = repetition.versions
+    program = f"iot-ledger {first}" if first else "the same version of iot-ledger"
+    opening = f"To repeat the study, use {program} and run"
+    if others:
+        opening = "No single version of iot-ledger repeats all these runs. To make new ones, run"
+    if not repetition.commands:
+        return f"{opening} the script or program that made it, whose code the result lacks."
+    return f"{opening}:\n\n" + "\n".join(f"    {command}" for command in repetition.commands)
+
+
+def _tell_program(facts: Mapping[str, Any], repetition: Repetition) -> str:
     versions = facts.get("versions", {})
-    program = f"iot-ledger {versions.get('iot-ledger', '')}".strip()
+    program = "iot-ledger"
+    if any(repetition.versions):
+        program += " " + listed([name or "an earlier version" for name in repetition.versions])
     commits = [
         commit[:COMMIT_DIGITS] + (" with local changes" if commit.endswith(DIRTY) else "")
         for commit in facts.get("commit", "").split(", ")

@@ -175,14 +175,14 @@ class Result:
 
     @cached_property
     def methods(self) -> str:
-        """A paragraph for the methods section of a paper, followed by the citation.
+        """A paragraph for the methods section of a paper, the command that repeats the study, and the citation.
 
         It names the versions and the commit, the fidelity, the seed and the repetitions, the kind of
         confidence interval, and the origin of each cost. `iot-ledger report DIR --methods` prints it.
         """
         from . import methods
 
-        return methods.of(self._evaluated, self.manifest)
+        return methods.of(self._evaluated, self.manifest, self.folder)
 
     def plot(self, quantity: str | Iterable[str], statistic: str = "mean", *,
              by: str | Iterable[str] = (), x: str | None = None,

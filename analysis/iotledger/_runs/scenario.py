@@ -183,7 +183,10 @@ class Scenario:
         return self.core.repetitions
 
     def to_yaml(self) -> str:
-        """Returns the whole scenario as canonical YAML, with all defaults filled in."""
+        """Returns the whole scenario as canonical YAML, with all defaults filled in.
+
+        A sweep leaves out the defaults that depend on a swept key, so the text has the same points.
+        """
         return self.core.to_yaml()
 
     def __reduce__(self) -> tuple[Any, ...]:

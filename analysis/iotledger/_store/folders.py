@@ -19,7 +19,7 @@ import yaml
 
 from .._base.points import ASKING_LINES, yaml_text, yaml_value
 from .._base.traces import Traces
-from . import cpp_results, manifest, relocation, stored
+from . import cpp_results, manifest, point_defaults, relocation, stored
 from .inputs import RECORDING, Inputs
 from .mentions import json_text
 from .stored import Difference, Pairs
@@ -148,9 +148,11 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
         text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
         if text and stored.read_today(text) is not None:
             text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(scenario.to_yaml()))
-            if varying := _vary_by_point(folder, changed):  # each point chooses these for itself, as it did then
-                text = yaml_text(_without(yaml_value(text), varying))
-                changed = {key: pair for key, pair in changed.items() if key not in varying}
+            varying = _vary_by_point(folder, changed)  # each point chooses these for itself, as it did then
+            whole = yaml_value(text)
+            kept = _without(point_defaults.leave_out(whole, None, inputs.scenario_yaml), varying)
+            text = text if kept == whole else yaml_text(kept)
+            changed = {key: pair for key, pair in changed.items() if key not in varying}
             older = type(scenario).parse(text, str(folder / "scenario.yaml"))
             older.set(stored.FORMAT, scenario.get(stored.FORMAT))
             return older, changed

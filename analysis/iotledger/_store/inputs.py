@@ -15,7 +15,8 @@ A resolved scenario names files by absolute paths. A stored one names the copies
                                 ever removed
     recording.bin               what `serve` has recorded
 
-`include`, configtx and Caliper files need no copy: a resolved scenario has their contents.
+`include`, configtx and Caliper files need no copy: a resolved scenario has their contents. So it
+has those of collections and indexes, unless their files are the values of a sweep.
 """
 
 from __future__ import annotations
@@ -77,6 +78,10 @@ def files_of(kind: Kind, path: Path) -> dict[str, Path]:
     """The files that a path stands for, by their names below the last folder without a mark."""
     if kind is Kind.PROGRAM:
         return programs.files_of(path)
+    if kind is Kind.CONTENTS and path.is_dir():  # of indexes, or of a chaincode that has them
+        top = path / "META-INF" if (path / "META-INF").is_dir() else path
+        files = sorted(file for file in top.rglob("*") if file.is_file())
+        return {os.path.relpath(file, path.parent): file for file in files}
     if kind is not Kind.TEMPLATE or not MARK.search(str(path)):
         return {path.name: path} if path.is_file() else {}
     base = _base_of(path)
@@ -94,9 +99,9 @@ def _base_of(template: Path) -> Path:
 
 
 def digest_of(kind: Kind, path: Path) -> str:
-    """SHA-256 of a file, or over those of a pathTemplate or a chaincode; empty if there is none."""
+    """SHA-256 of a file, or over all that a path stands for; empty if there is none."""
     digests = {name: manifest.file_digest(file) for name, file in files_of(kind, path).items()}
-    if kind in (Kind.TEMPLATE, Kind.PROGRAM) and digests:
+    if kind in (Kind.TEMPLATE, Kind.PROGRAM, Kind.CONTENTS) and digests:
         return hashlib.sha256(repr(digests).encode()).hexdigest()
     return "".join(digests.values())
 

@@ -255,10 +255,19 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
                     **({"runs": point.runs, "stretch": point.stretch} if point.runs else {}),
                     **({} if point.steady_loads is None else {"steadyLoads": list(point.steady_loads)})}
                    for point in points],
-        "runs": [{key: run[key] for key in ("run", "digest", "wallSeconds", "peakRssBytes",
-                                            "eventsExecuted", "simulatedSeconds") if key in run}
-                 for run in runs],
+        "runs": [summarize_run(run) for run in runs],
     }
+
+
+def summarize_run(facts: Mapping[str, Any]) -> dict[str, Any]:
+    """What a sweep's manifest keeps of a run's, so that the run's folder may be deleted."""
+    names = ("run", "digest", "wallSeconds", "peakRssBytes", "eventsExecuted", "simulatedSeconds")
+    summary = {name: facts[name] for name in names if name in facts}
+    if version := facts.get("versions", {}).get("iot-ledger"):
+        summary["version"] = version
+    if "partitions" in facts:
+        summary["cores"] = len(facts["partitions"])
+    return summary
 
 
 def _merge_diagnostics(runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:

@@ -62,7 +62,13 @@ class Mention(NamedTuple):
 def find(scenario_yaml: str) -> Sequence[Mention]:
     """Return the mentions in a resolved scenario that its runs read, in the order of the text."""
     found = _in_scenario(_compose(scenario_yaml), _key_tree(is_resolved=True))
-    return sorted(found, key=lambda mention: mention.node.start_mark.index)
+    # A sweep has the contents of a file only where that is not a swept value.
+    read = (
+        mention
+        for mention in found
+        if mention.kind is not Kind.CONTENTS or mention.place[0] == "sweep"
+    )
+    return sorted(read, key=lambda mention: mention.node.start_mark.index)
 
 
 def find_modules(scenario_yaml: str) -> list[Mention]:
@@ -142,7 +148,7 @@ class _Key:
 def _key_tree(is_resolved: bool) -> _Key:
     top = _Key()
     for pattern, name in (INPUT_KEYS if is_resolved else INPUT_KEYS | SHORT_INPUT_KEYS).items():
-        if is_resolved and Kind(name) in (Kind.CONTENTS, Kind.MODULE):
+        if is_resolved and Kind(name) is Kind.MODULE:
             continue
         key = top
         for step in ENTRY.sub("", pattern).split("."):

@@ -39,10 +39,13 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
         path = inputs.path_in(mention)
         stored = mention.value.removeprefix(inputs.UP)
         is_copy = path == RECORDING or bool(inputs.PART.match(path))
-        if not (is_copy or os.path.isabs(path)):
-            return None
         file = today.get(mention.place)
         name = PurePath(stored).name
+        if not (is_copy or os.path.isabs(path)):
+            # Up to 1.1.0, a swept file of collections or indexes was stored as it was written.
+            if file and mention.kind is Kind.CONTENTS and name == file.source.name:
+                return file.resolved
+            return None
         if file and name in (PurePath(file.stored).name, PurePath(file.resolved).name):
             digest = inputs.digest_of(mention.kind, folder / path)
             if is_copy:

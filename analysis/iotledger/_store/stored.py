@@ -18,6 +18,7 @@ from functools import lru_cache
 from typing import Any, Collection, Iterator, Mapping
 
 from .._base.points import ASKING, yaml_text, yaml_value
+from . import point_defaults
 
 FORMAT = "results.format"  # of the merged tables: it changes no run
 RULES = "platform.gateways.topics"  # earlier releases left them out of a sweep's scenario; its runs have them
@@ -42,7 +43,7 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
     new = settings_in(here)
     if _differing(flat(there), new) == []:
         return Difference()
-    there = _with_texts(there, yaml_value(here))
+    there = point_defaults.leave_out(_with_texts(there, yaml_value(here)), written, here)
     old = read_today(yaml_text(there))
     if old is None:  # it cannot be read any more: what it has in common with today's must do
         common = {key: value for key, value in flat(there) if key in new}
