@@ -255,7 +255,8 @@ FindMissingUnit(const std::string& key,
         return a.unit->factor == b.unit->factor;
     };
     const auto changed = std::mismatch(shared.begin(), shared.end(), written.begin(), isSame).first;
-    if (changed == shared.end() || (units > 1 && AreInOrder(written) && !AreInOrder(shared)))
+    const bool breaksOrder = AreInOrder(written) && !AreInOrder(shared);
+    if (changed == shared.end() || (units > 1 && breaksOrder))
     {
         return std::nullopt;
     }
@@ -263,7 +264,8 @@ FindMissingUnit(const std::string& key,
                                location,
                                key,
                                ExplainBareNumber(known, *changed),
-                               "did you mean " + WriteQuantities(shared) + "?");
+                               breaksOrder ? "give each value its unit"
+                                           : "did you mean " + WriteQuantities(shared) + "?");
 }
 
 std::vector<Diagnostic>

@@ -196,3 +196,32 @@ def test_the_output_of_a_grid_has_the_length_and_says_what_was_lengthened(tmp_pa
     assert seconds > 5
     assert f"each, with traffic {seconds / 5:.0f} times as long as written" in printed
     assert " ".join(str(result.answer).split()) in printed
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "scenario, words",
+    [
+        (ledger("enroll", "item", count=4), "2 runs of 8 transactions"),
+        (
+            {**QUEUE, "sweep": {"traffic.duration": ["600ms", "1.4s"]}},
+            "2 runs of 0.6 s to 1.4 s each",
+        ),
+    ],
+)
+def test_the_answer_and_the_methods_have_the_written_lengths(scenario, words):
+    result = il.sweep({**scenario, "budget": "1ms"}, precision="1%")
+
+    assert result.answer.stage == words
+    assert words in " ".join(result.methods.split()) and "lengthened" not in result.methods
+
+
+@pytest.mark.long
+def test_the_note_names_the_least_precise_figure_and_counts_the_others():
+    asked = {"answer": ["mean latency", "throughput"], "traffic.publishers.interval": "100ms"}
+    sweep = {"traffic.duration": ["2s", "1min"]}
+
+    answer = il.sweep({**QUEUE, **asked, "budget": "1ms"}, sweep, precision="1%").answer
+
+    note = "With duration 2s: The throughput is not within 1 %, nor is 1 other value"
+    assert any(warning.startswith(note) for warning in answer.warnings)

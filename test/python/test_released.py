@@ -320,6 +320,17 @@ def test_a_stored_sweep_resumes_with_its_finished_runs(stored, name, runs, quick
 
 
 @WITH_STAGES
+def test_a_stored_sweep_with_other_points_does_not_replace_its_own_runs(stored, capfd):
+    folder = stored / "qos"
+    finished = runs_in(folder)
+
+    assert cli.main(["run", str(folder / "scenario.yaml"), "--out", str(folder)]) == 2
+
+    assert "has the results of another scenario" in capfd.readouterr().err
+    assert runs_in(folder) == finished
+
+
+@WITH_STAGES
 def test_a_stored_sweep_over_qos_loses_messages_only_at_qos_0(stored):
     rows = il.Result(stored / "qos").telemetry
 

@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Intervals count independent trials: not the copies of a message, nor the periods of a sender."""
 
-import math
 import random
 
 import numpy as np
@@ -34,7 +33,7 @@ TWO_SENSORS = {
 
 
 def copies(trials, count):
-    return Clusters(np.repeat(np.arange(trials), count), math.nan)
+    return Clusters(np.repeat(np.arange(trials), count))
 
 
 def first_check(scenario, condition, **options):
@@ -111,7 +110,7 @@ def test_copies_do_not_make_a_loss_of_zero_more_certain(monkeypatch, most_rows, 
 def test_one_run_of_two_periodic_senders_is_two_trials(condition):
     _, check = first_check(TWO_SENSORS, condition)
 
-    assert check.passed and "phases" in check.caveat
+    assert check.passed and "only 2 phases" in check.caveat
 
 
 def test_each_group_of_publishers_has_its_own_trials():
@@ -124,10 +123,29 @@ def test_each_group_of_publishers_has_its_own_trials():
     assert "phases" in periodic.caveat and not poisson.caveat
 
 
-def test_a_sender_that_meets_no_other_has_a_trial_for_each_message():
-    _, check = first_check({**TWO_SENSORS, "traffic.publishers.count": 1}, "loss < 10%")
+@pytest.mark.parametrize("condition", ["mean latency < 100ms", "p95 latency < 350ms"])
+def test_a_single_sender_keeps_its_phase_against_a_beacon(condition):
+    """The wait for the subscriber's beacon is uniform up to 500 ms, but the same in a whole run."""
+    dozing = {"profile": "wifi", "listenInterval": "500ms", "sleepAfter": "50ms"}
+    network = {"fidelity": "message", "links": [{"nodes": "subscriber*", **dozing}]}
+    traffic = {"duration": "200s", "publishers": {"interval": "1s"}}
 
-    assert check.passed and not check.caveat
+    _, check = first_check({"seed": 4, "network": network, "traffic": traffic}, condition)
+
+    assert check.passed and "only 1 phase," in check.caveat
+
+
+def test_repetitions_that_lack_every_collision_give_a_percentile_no_narrow_interval(quick):
+    scenario = {
+        **TWO_SENSORS,
+        "traffic.duration": "5s",
+        "answer": ["median latency", "p99 latency"],
+    }
+
+    median, tail = il.sweep(scenario, repetitions=4, jobs=1).answer.figures
+
+    assert 1 in median.ci95 and 1 not in tail.ci95
+    assert tail.values[1] < 0.035 < tail.interval(1).high
 
 
 def test_the_interval_of_a_mean_allows_for_collisions_that_the_run_lacks():

@@ -52,7 +52,6 @@ def unit_warnings(scenario):
         ("payload=10KB,50,100", "50 has no unit, so it means 50B", "10KB,50KB,100KB"),
         ("payload=8,9,20KB,10,20MB", "8 has no unit, so it means 8B", "8KB,9KB,20KB,10MB,20MB"),
         ("payload=1MB,50,10KB", "50 has no unit, so it means 50B", "1MB,50KB,10KB"),
-        ("payload=512,1KB", "512 has no unit, so it means 512B", "512KB,1KB"),
     ],
 )
 def test_a_bare_number_among_units_gets_a_correction(option, meaning, correction):
@@ -78,6 +77,13 @@ def test_a_bare_number_among_units_gets_a_correction(option, meaning, correction
 )
 def test_a_list_without_doubt_gets_no_warning(option):
     assert with_axis(option).warnings == []
+
+
+@pytest.mark.parametrize("option", ["payload=512,1KB", "payload=10,1000,1MB"])
+def test_a_correction_that_would_break_the_order_is_not_offered(option):
+    (warning,) = unit_warnings(with_axis(option))
+
+    assert warning.hint == "give each value its unit"
 
 
 def test_a_key_that_takes_a_count_or_a_percentage_gets_the_correction():

@@ -106,9 +106,13 @@ class Figure:
         """
         if not self.values.get(point) or point not in self.evaluated:
             return True
+        return self.relative_error(point) <= precision
+
+    def relative_error(self, point: int) -> float:
+        """Return the distance to the farther end of its interval, as a share of its value."""
         low, high = self.evaluated[point].interval()
         value = self.values[point]
-        return max(high - value, value - low) <= precision * abs(value)
+        return max(high - value, value - low) / abs(value)
 
     @property
     def wording(self) -> str:

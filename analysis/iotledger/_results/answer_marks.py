@@ -11,10 +11,10 @@ from typing import Collection, Iterator, Sequence
 
 from .. import _core
 from .._base.heading import Heading
+from .._base.points import parse_quantity
 from .._base.progress import human_time
 from .._base.text import listed, noun, percent, shortened
 from .._figures.units import amount
-from .._subjects import flows
 from .._subjects.tables import Tables
 from . import evaluator, flow_caveats
 from .answer_figures import Figure
@@ -23,6 +23,7 @@ from .value import NOTABLE, WIDE
 
 TRY_PRECISION = "try --precision 5%"
 TRY_BUDGET = "a higher --budget may help"
+MINUTE = 60.0  # [s]
 MOST_LETTERS = 60  # of the names of the lengthened loads
 
 
@@ -40,7 +41,7 @@ def write(
     points = [point for point in tables.runs if point not in marked]
     marks = list(islice(_find_marks(tables, figures, points, bool(heading.requirement)), 1))
     if tables.is_staged and not heading.requirement:
-        marks += islice(_find_imprecise(tables, figures, heading.precision), 1)
+        marks += _find_imprecise(tables, figures, heading.precision)
     notes = []
     for point, text in marks:
         place = places.one(point)
@@ -57,7 +58,7 @@ def tell_overload(tables: Tables, point: int) -> str:
 
 
 def tell_runs(tables: Tables, point: int) -> str:
-    """Return words such as `20 runs of 8 min`. The time is that of the longest load."""
+    """Return words such as `20 runs of 8 min`. The length is that of the load."""
     return _describe_runs(tables, [point])
 
 
@@ -84,24 +85,42 @@ def describe_remedy(tables: Tables, point: int) -> str:
 def _describe_runs(tables: Tables, points: Sequence[int]) -> str:
     counts = sorted(len(tables.runs[point]) for point in points)
     text = f"{_describe_range([f'{count:,}' for count in counts])} {noun(counts[-1], 'runs')}"
-    lengths = sorted(length for point in points for length in _longest_load(tables, point))
-    times = [human_time(length).removesuffix(" 00 s").removesuffix(" 00 min") for length in lengths]
-    return f"{text} of {_describe_range(times)}" if times else text
+    lengths = sorted(filter(any, (_length_of_load(tables, point) for point in points)))
+    if not lengths:
+        return text
+    return f"{text} of {_describe_range([_describe_length(*length) for length in lengths])}"
 
 
 def _describe_range(ascending: Sequence[str]) -> str:
     return " to ".join(dict.fromkeys([ascending[0], ascending[-1]]))
 
 
-def _longest_load(tables: Tables, point: int) -> list[float]:
-    """Return the length of a point's longest load [s]; nothing if it has no load."""
-    lengths = list(tables.nodes.loc[tables.nodes["point"] == point, "duration_s"].dropna())
-    for flow in flows.of(tables) if not lengths else ():
-        operations = flows.operations(tables, flow, point)
-        if len(operations) and not flow.is_sequential(tables, point):
-            period = flows.period_of(tables, flow, point, int(operations.runs[0]))
-            lengths.append(period.last - period.first)
-    return sorted(lengths)[-1:]
+def _length_of_load(tables: Tables, point: int) -> tuple[float, int]:
+    """Return the longest duration of a point's nodes [s], or else the length of all its rounds.
+
+    The second number counts the transactions of the rounds that have no duration.
+    """
+    durations = tables.nodes.loc[tables.nodes["point"] == point, "duration_s"].dropna()
+    if len(durations):
+        return float(durations.max()), 0
+    seconds, transactions = 0.0, 0
+    for load in tables.scenario(point).get("workload", {}).get("rounds", ()):
+        if duration := parse_quantity(str(load.get("txDuration"))):
+            seconds += duration[0]
+        else:
+            transactions += int(load.get("txNumber", 0))
+    return seconds, transactions
+
+
+def _describe_length(seconds: float, transactions: int) -> str:
+    parts = []
+    if seconds >= MINUTE:
+        parts.append(human_time(seconds).removesuffix(" 00 s").removesuffix(" 00 min"))
+    elif seconds:
+        parts.append(f"{seconds:g} s")
+    if transactions:
+        parts.append(f"{transactions:,} {noun(transactions, 'transactions')}")
+    return " and ".join(parts)
 
 
 def _find_marks(
@@ -140,8 +159,17 @@ def _find_marks(
 def _find_imprecise(
     tables: Tables, figures: Sequence[Figure], precision: float
 ) -> Iterator[tuple[int, str]]:
-    for figure in figures:
-        for point in figure.values:
-            if not figure.is_precise(point, precision) and not tell_overload(tables, point):
-                remedy = describe_remedy(tables, point)
-                yield point, f"The {figure.label} is not within {percent(precision)}; {remedy}"
+    """Yield the figure with the widest interval, if any is not precise, and count the others."""
+    imprecise = [
+        (figure, point)
+        for figure in figures
+        for point in figure.values
+        if not figure.is_precise(point, precision) and not tell_overload(tables, point)
+    ]
+    if imprecise:
+        figure, point = max(imprecise, key=lambda entry: entry[0].relative_error(entry[1]))
+        text = f"The {figure.label} is not within {percent(precision)}"
+        if others := len(imprecise) - 1:
+            verb = "is" if others == 1 else "are"
+            text += f", nor {verb} {others} other {noun(others, 'values')}"
+        yield point, f"{text}; {describe_remedy(tables, point)}"

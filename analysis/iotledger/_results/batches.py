@@ -24,9 +24,9 @@ from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables
 from . import stability
 from .clusters import Bounds, Clusters, MeanBounds, PercentileBounds, ShareBounds
-from .intervals import BATCHES, Ranks, Spread
+from .intervals import BATCHES, PRINTED, Ranks, Spread
 from .samples import share_of, statistic_of
-from .value import Caveat, Value
+from .value import PHASES, Caveat, Value
 
 EDGES = "the start and the end of the run change it"
 NO_RESULT = "no operation succeeds while it is measured"
@@ -104,22 +104,30 @@ def with_trials(
     labels, distinct = pd.factorize(of_table.trials[rows])
     if len(distinct) == len(rows):
         return value
-    clusters = Clusters(labels, np.fmax.reduce(of_table.cycles[rows]))
+    cycles = of_table.cycles[rows]
+    clusters = Clusters(labels, int(np.count_nonzero(np.bincount(labels[~np.isnan(cycles)]))))
     bounds: Bounds | None = None
     if statistic == SHARE:
         statistic = "mean"
         bounds = ShareBounds(clusters, clusters.count_hits(labels[series > 0]))
     elif share := share_of(statistic):
         bounds = PercentileBounds(clusters, series, share)
-    elif statistic == "mean" and clusters.has_phases:
+        if not math.isnan(value.ci95):  # the percentiles of the runs may all lack the tail
+            half_width = max(abs(end - value.number) for end in bounds.interval(PRINTED))
+            ci95 = max(value.ci95, half_width) if math.isfinite(half_width) else math.nan
+            value = replace(value, ci95=ci95)
+    elif statistic == "mean" and clusters.phases:
         runs = np.unique(flows.operations(*place).runs)
         seconds = sum(flows.period_of(*place, int(run)).length for run in runs)
         rate = flows.count_messages(*place) / seconds if seconds else math.inf
         bounds = MeanBounds(clusters, value.number, rate)
-    if clusters.has_phases and len(tables.runs[point]) == 1:
+        if len(distinct) == 1:  # which shows no variance
+            one_phase = Caveat(PHASES, 0.0, math.inf, is_of_sampling=True)
+            value = replace(value, caveats=[*value.caveats, one_phase])
+    if clusters.phases and len(tables.runs[point]) == 1:
         # Every cycle repeats the first, so these batches are parts of the cycle.
         begins = tables.rows(flow.activity)[flow.activity.begin].to_numpy(dtype=float)[rows]
-        by_phase = series[np.argsort(begins % clusters.cycle, kind="stable")]
+        by_phase = series[np.argsort(begins % np.nanmax(cycles), kind="stable")]
         parts = np.array_split(by_phase, min(BATCHES, len(distinct)))
         value = replace(value, phases=_spread(value, statistic, parts))
     return replace(value, bounds=bounds)

@@ -28,17 +28,12 @@ class Clusters:
     """The trials behind some values."""
 
     labels: Labels = field(repr=False)  # the trial of each value, counted from 0
-    cycle: float  # [s] the longest of the senders that keep their phase; NaN if none does
+    phases: int = 0  # the trials that are the phase of a sender, which a longer run only repeats
 
     @cached_property
     def sizes(self) -> Numbers:
         """The number of values of each trial."""
         return np.bincount(self.labels).astype(float)
-
-    @property
-    def has_phases(self) -> bool:
-        """Whether a longer run would repeat some trials, instead of adding new ones."""
-        return not math.isnan(self.cycle)
 
     def count_hits(self, labels: Labels) -> Numbers:
         """Return how many of some values each trial has. @param labels of these values"""

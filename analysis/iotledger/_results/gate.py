@@ -231,9 +231,11 @@ def tell_doubt(clause: Clause, value: Value, verdict: bool, confidence: float = 
         if caveat.reason not in (CHANCE, PHASES):
             return caveat.reason
         if caveat.reason == PHASES or math.isinf(caveat.high):
+            if value.has_phases:
+                phases = f"{value.trials:,} {noun(value.trials, 'phases')}"
+                return f"it rests on only {phases}, as a periodic sender draws one per run"
             nouns = "independent trials" if value.bounds else "values"
-            count = f"it rests on only {value.trials:,} {noun(value.trials, nouns)}"
-            return f"{count}, as {PHASES}" if value.has_phases else count
+            return f"it rests on only {value.trials:,} {noun(value.trials, nouns)}"
         low, high = map(clause.write, value.interval(confidence))
         interval = tell_interval(low, high) or low
         return f"its {100 * confidence:.0f} % confidence interval is {interval}"

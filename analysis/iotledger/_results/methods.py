@@ -14,7 +14,7 @@ from .._base.text import listed, noun, percent
 from .._subjects.tables import Tables
 from .._trust import trust
 from .._trust.remarks import Cost, capital
-from .answer_marks import tell_runs
+from .answer_marks import describe_stages
 from .repetition import Repetition
 
 # As CITATION.cff has them.
@@ -131,13 +131,18 @@ def _tell_stages(tables: Tables, facts: Mapping[str, Any]) -> str:
     goal = f"each 95 % confidence interval was within {percent(heading.precision)} of its figure"
     if heading.requirement:
         goal = f"99 % confidence intervals decided the condition '{heading.requirement}'"
-    runs = listed(list(dict.fromkeys(tell_runs(tables, point) for point in tables.runs)), "or")
-    return (
-        f"Runs were added, and steady loads lengthened, until {goal}, or a budget was spent; the "
-        f"figures pool {runs}. Intervals use Student's t distribution over the runs, on a "
+    text = (
+        f"Runs were added until {goal}, or a budget was spent; the figures pool "
+        f"{describe_stages(tables)}. Intervals use Student's t distribution over the runs, on a "
         "cube-root scale; shares have Clopper-Pearson intervals and random counts Garwood "
-        "intervals, both with an effective sample size. For steady loads, they are widened by the "
-        "effect of omitting the first and last fifth of each run."
+        "intervals, both with an effective sample size. The copies of a message count as one "
+        "trial, and so do the messages of a periodic sender in one run."
+    )
+    if tables.points[0].steady_loads == ():
+        return text
+    return (
+        f"{text} For steady loads, the intervals are widened by the effect of omitting the first "
+        "and last fifth of each run."
     )
 
 

@@ -91,13 +91,15 @@ class Value:
 
     @property
     def trials(self) -> int:
-        """The number of independent trials that it rests on."""
-        return len(self.bounds.clusters.sizes) if self.bounds else self.count
+        """The number of its independent trials; if some are phases, the number of these."""
+        if not self.bounds:
+            return self.count
+        return self.bounds.clusters.phases or len(self.bounds.clusters.sizes)
 
     @property
     def has_phases(self) -> bool:
         """Whether longer runs would repeat its trials, so that only repetitions add any."""
-        return bool(self.bounds and self.bounds.clusters.has_phases)
+        return bool(self.bounds and self.bounds.clusters.phases)
 
     def _spreads(self) -> Iterator[tuple[str, Spread | Bounds]]:
         """Yield each source of a confidence interval, after what its width means."""

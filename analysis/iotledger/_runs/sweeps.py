@@ -26,6 +26,7 @@ from itertools import accumulate
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, Mapping, Sequence
 
+from .. import _core
 from .._base import interrupts
 from .._base.caller import warn_caller
 from .._base.points import Point, expand
@@ -276,14 +277,19 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
     """Refuses a folder that a plan may not write to. @return the defaults that have changed since its results"""
     _check_place(plan.out)
     changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
+    if not replace and any(warning.code == _core.Code.STORED_SWEEP for warning in plan.tasks[0].warnings):
+        folders.check_points(plan.out, _scenarios_by_folder(plan), plan.inputs)  # the same text gave others then
     plan.inputs.check_place(plan.out)
     return changed
 
 
 def check_stages(plan: Plan, replace: bool) -> None:
     """Refuses a folder with stages of `precision` that are of another scenario, or else removes these."""
-    points = {point.folder: plan.resolved[point.number] for point in plan.points}
-    folders.check_stages(plan.out, points, plan.inputs, replace)
+    folders.check_stages(plan.out, _scenarios_by_folder(plan), plan.inputs, replace)
+
+
+def _scenarios_by_folder(plan: Plan) -> dict[str, str]:
+    return {point.folder: plan.resolved[point.number] for point in plan.points}
 
 
 def is_finished(plan: Plan) -> bool:

@@ -80,6 +80,13 @@ def compare_runs(runs: Iterable[Path], scenario_yaml: str, inputs: Inputs) -> Di
     return None
 
 
+def check_points(folder: Path, points: Mapping[str, str], inputs: Inputs) -> None:
+    """Refuses a sweep's folder in which some points have runs of other scenarios. Arguments as in `check_stages`."""
+    for name, scenario_yaml in points.items():
+        if found := compare_runs(sorted((folder / name).glob("run*")), scenario_yaml, inputs):
+            _refuse_other(folder / name, found)
+
+
 def check_stages(folder: Path, points: Mapping[str, str], inputs: Inputs, replace: bool) -> None:
     """Refuses a folder in which the stages of some points have runs of other scenarios.
 

@@ -4,7 +4,8 @@
 """Which rows of a table belong to the same independent trial.
 
 The copies of a message, one for each subscriber, are one trial. So are all operations of a periodic
-sender in a run: it draws its phase once, and then meets the same other senders in each period.
+sender in a run: it draws its phase once, and then meets the same other senders, beacons and timers
+in each period.
 """
 
 from __future__ import annotations
@@ -44,15 +45,14 @@ def of_table(tables: Tables, activity: Activity) -> RowTrials:
     senders = _label(rows["point"], rows["run"], rows[column])
     first_rows = rows[["point", column]].iloc[np.unique(senders, return_index=True)[1]]
     groups = tables.find_nodes(first_rows, column).to_numpy()
-    nodes = tables.nodes.assign(has_rivals=_has_rivals(tables.nodes)).reindex(groups)
-    has_rivals = nodes["has_rivals"].eq(True).to_numpy()
+    nodes = tables.nodes.reindex(groups)
 
     begins = rows[activity.begin].to_numpy(dtype=float)
     messages = _label(senders, begins) if activity.subscriber else np.arange(len(rows))
-    is_on_grid = has_rivals & nodes["pattern"].isin(ON_GRID).to_numpy()
+    is_on_grid = nodes["pattern"].isin(ON_GRID).to_numpy()
     cycles = np.where(is_on_grid, nodes["cycle_s"].to_numpy(dtype=float), np.nan)[senders]
     within_sender = np.where(is_on_grid[senders], 0, messages)
-    is_program = (has_rivals & _is_program(nodes).to_numpy())[senders]
+    is_program = _is_program(nodes).to_numpy()[senders]
     if is_program.any():
         blocks, gaps = _divide_into_blocks(senders[is_program], begins[is_program])
         within_sender[is_program], cycles[is_program] = blocks, gaps
@@ -60,20 +60,14 @@ def of_table(tables: Tables, activity: Activity) -> RowTrials:
 
 
 def has_phases(nodes: pd.DataFrame) -> bool:
-    """Return whether rows of nodes.csv have several senders that keep their phase for a run."""
-    return bool(nodes["count"][nodes["pattern"].isin(ON_GRID)].sum() > 1)
+    """Return whether rows of nodes.csv have a sender that keeps its phase for a run."""
+    return bool(nodes["pattern"].isin(ON_GRID).any())
 
 
 def _is_program(nodes: pd.DataFrame) -> pd.Series[bool]:
     """Return whether a user's code decides when the nodes of each group send."""
     is_plug_in = nodes["pattern"].eq("") & ~nodes["arrivals"].isin(("", "recorded"))
     return nodes["pattern"].eq(periods.PROGRAM) | is_plug_in
-
-
-def _has_rivals(nodes: pd.DataFrame) -> pd.Series[bool]:
-    """Return whether several nodes at each group's point may have a phase. One alone meets none."""
-    counts = nodes["count"].where(nodes["pattern"].isin(ON_GRID) | _is_program(nodes), 0)
-    return counts.groupby(nodes["point"]).transform("sum") > 1
 
 
 def _divide_into_blocks(senders: Labels, begins: Numbers) -> tuple[Labels, Numbers]:
