@@ -12,7 +12,7 @@ import math
 from typing import Sequence
 
 from .._subjects import flows
-from . import gate, stability
+from . import batches, gate, stability
 from .conditions import Clause
 from .evaluator import Evaluator
 from .flow_caveats import tell_growth
@@ -31,11 +31,18 @@ def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Che
 
 
 def tell_overload(evaluator: Evaluator, point: int) -> str:
-    """Say which queue grows at a point; empty if none does. A ramp or a recording has an end."""
+    """Say which queue grows at a point; empty if none does.
+
+    A ramp or a recording has an end. So has a round that may not be lengthened: no longer run can
+    tell its growth from the wait of its last block for the timeout.
+    """
     for flow in evaluator.flows.main:
-        if flows.patterns(evaluator.tables, flow, point) & {flows.CHANGING, flows.RECORDED}:
+        place = (evaluator.tables, flow, point)
+        if flows.patterns(*place) & {flows.CHANGING, flows.RECORDED}:
             continue
-        if growth := stability.growth_of(evaluator.tables, flow, point):
+        if flows.round_of(*place) and not batches.has_steady_load(*place):
+            continue
+        if growth := stability.growth_of(*place):
             return tell_growth(flow, growth)
     return ""
 
