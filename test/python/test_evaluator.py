@@ -71,7 +71,8 @@ def test_the_gate_has_the_percentile_of_the_answer_and_of_pandas():
     assert check.value == result.answer.figures[0].values[1] == pytest.approx(expected)
     assert result.answer.sentences[0] == (
         f"No: the p95 latency is {expected:.3g} s, against the limit of 1 s. "
-        "This verdict is unreliable: it rests on only 12 values; try --precision 5%."
+        "This verdict is unreliable: it rests on only 1 phase, as a periodic sender draws one per "
+        "run; try --precision 5%."
     )
 
 
@@ -487,10 +488,11 @@ def test_a_bound_that_is_met_exactly_passes():
 
 
 def test_a_few_messages_on_a_lossy_link_do_not_show_a_small_loss():
+    """They are of one periodic sender, and so one trial."""
     result = run(TWELVE, network_link_loss=0.001)
 
     small, none = checks(result, "loss < 0.1% and loss = 0")
-    assert small.passed and "0 to 26.5 %" in small.caveat and not none.caveat
+    assert small.passed and "0 to 97.5 %" in small.caveat and not none.caveat
 
 
 def test_the_steady_max_latency_covers_all_rows_of_a_long_table(monkeypatch):

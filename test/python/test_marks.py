@@ -149,7 +149,7 @@ def test_a_few_values_bound_no_high_percentile_and_an_observed_maximum_is_certai
 
     (check,) = il.run({**asked, "require": "p99.9 latency < 50ms"}).answer.checks[1]
 
-    assert check.passed and "only 20 values" in check.caveat
+    assert check.passed and "only 1 phase," in check.caveat
     assert Spread.of(9.0, "max", [1, 9, 4], [1] * 3).interval(0.95).low == 9
 
 

@@ -52,6 +52,7 @@ def unit_warnings(scenario):
         ("payload=10KB,50,100", "50 has no unit, so it means 50B", "10KB,50KB,100KB"),
         ("payload=8,9,20KB,10,20MB", "8 has no unit, so it means 8B", "8KB,9KB,20KB,10MB,20MB"),
         ("payload=1MB,50,10KB", "50 has no unit, so it means 50B", "1MB,50KB,10KB"),
+        ("payload=512,1KB", "512 has no unit, so it means 512B", "512KB,1KB"),
     ],
 )
 def test_a_bare_number_among_units_gets_a_correction(option, meaning, correction):
@@ -79,7 +80,7 @@ def test_a_list_without_doubt_gets_no_warning(option):
     assert with_axis(option).warnings == []
 
 
-@pytest.mark.parametrize("option", ["payload=512,1KB", "payload=10,1000,1MB"])
+@pytest.mark.parametrize("option", ["payload=256,512,1KB", "payload=10,1000,1MB"])
 def test_a_correction_that_would_break_the_order_is_not_offered(option):
     (warning,) = unit_warnings(with_axis(option))
 
@@ -111,7 +112,7 @@ def test_no_shipped_scenario_has_a_doubtful_sweep():
 def test_check_warns_of_the_option_and_of_the_line_in_a_file(folder):
     (folder / "s.yaml").write_text(SENSORS + "sweep:\n  link.loss: [0, 1, 5%]\n")
 
-    printed, said, code = call("check", "s.yaml", "--sweep", "payload=8,9,1KB", cwd=folder)
+    printed, said, code = call("check", "s.yaml", "--sweep", "payload=8,9,10KB", cwd=folder)
 
     assert code == 0 and "no errors, 2 warnings" in printed
     assert "sweep: network.link.loss: 0, 1, 5%\n" in printed
@@ -119,7 +120,7 @@ def test_check_warns_of_the_option_and_of_the_line_in_a_file(folder):
         "warning: s.yaml:4: sweep.network.link.loss: 1 has no unit, so it means 100%; "
         "did you mean 0,1%,5%?",
         "warning: --sweep: sweep.traffic.publishers.payload: 8 has no unit, so it means 8B; "
-        "did you mean 8KB,9KB,1KB?",
+        "did you mean 8KB,9KB,10KB?",
     ]
 
 
