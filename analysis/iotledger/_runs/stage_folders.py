@@ -28,7 +28,7 @@ def begin(plan: Plan, may_replace: bool) -> Pairs:
     @return as `sweeps.check_folder` does
     @throws OtherResults if the folder has runs of another scenario, and these may not be replaced
     """
-    changed = sweeps.check_folder(plan, may_replace)
+    changed: Pairs = sweeps.check_folder(plan, may_replace)
     sweeps.check_stages(plan, may_replace)
     for point in plan.points:
         _adopt_plain_runs(plan, point)
