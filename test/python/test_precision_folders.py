@@ -108,12 +108,13 @@ def test_runs_of_another_build_are_kept_or_named(tmp_path, first, keep):
     assert (earlier <= now and not said) if keep else (earlier.isdisjoint(now) and said)
 
 
-def test_an_edited_profile_repeats_the_runs_of_a_study(tmp_path):
-    profile = tmp_path / "link.yaml"
-    scenario = {**STUDY, "budget": "0.2s", "network": {"fidelity": "message", "link": str(profile)}}
-    means = []
-    for delay in ("1ms", "50ms"):
-        profile.write_text(f"name: own\nlink: {{rate: 10Mbps, delay: {delay}}}\n")
-        means.append(il.sweep(scenario, out=tmp_path / "out").telemetry["latency_s"].mean())
+def test_an_edited_input_file_repeats_the_runs_of_a_study(tmp_path):
+    times = tmp_path / "times.txt"
+    traffic = {"duration": "5s", "publishers": {"arrivals": "recorded", "times": str(times)}}
+    counts = []
+    for text in ("1\n2\n", "1\n2\n3\n"):
+        times.write_text(text)
+        result = il.sweep({**STUDY, "budget": "0.2s", "traffic": traffic}, out=tmp_path / "out")
+        counts.append(set(result.telemetry.groupby("run").size()))
 
-    assert means[1] - means[0] > 0.04
+    assert counts == [{2}, {3}]
