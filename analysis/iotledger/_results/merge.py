@@ -23,7 +23,7 @@ from .._base.heading import read_heading
 from .._base.points import Point, cells, expand
 from .._base.text import noun
 from .._store import cpp_results, folders, manifest, trace_files
-from .._store.inputs import Inputs
+from .._store.inputs import STAGES, Inputs
 from .._store.manifest import ResultError
 
 if TYPE_CHECKING:
@@ -37,7 +37,6 @@ BLOCK = 1 << 18  # bytes that are copied at a time
 MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single run
 POINT = "point"  # the first column of a merged table
 UNFINISHED = "unfinished"  # folder in that of a sweep
-STAGES = folders.STAGES
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
 DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", *AS_PARQUET.values())
 

@@ -12,6 +12,7 @@ from typing import Sequence
 
 from .._base.points import Point
 from .._store import folders, manifest
+from .._store.inputs import STAGES
 from .._store.stored import Pairs
 from . import sweeps
 from .sweeps import Plan
@@ -19,7 +20,7 @@ from .sweeps import Plan
 
 def locate(out: Path, point: Point, stretch: int) -> Path:
     """Return the folder of the sweep that has a point's runs of one length."""
-    return out / folders.STAGES / f"{point.folder}-x{stretch}"
+    return out / STAGES / f"{point.folder}-x{stretch}"
 
 
 def begin(plan: Plan, may_replace: bool) -> Pairs:

@@ -20,12 +20,11 @@ import yaml
 from .._base.points import ASKING_LINES, yaml_text, yaml_value
 from .._base.traces import Traces
 from . import cpp_results, manifest, point_defaults, relocation, stored
-from .inputs import RECORDING, Inputs
+from .inputs import RECORDING, STAGES, Inputs
 from .mentions import json_text
 from .stored import Difference, Pairs
 
 POINTS = "[0-9][0-9][0-9][0-9]*"  # folders of a sweep's points
-STAGES = "stages"  # the folder with all runs that `precision` has made: a sweep for each point and length
 LONGEST = 60  # characters of a value in a message
 
 

@@ -44,6 +44,7 @@ from .mentions import MARK, Kind, Mention, Place
 FOLDER = "inputs"
 COPIES = f"{FOLDER}/.copies.json"
 RECORDING = "recording.bin"
+STAGES = "stages"  # the folder with all runs of `precision`: a sweep for each point and length
 RECORDING_KEY = "serve.recording"
 UP = "../"  # from the scenario of a point to the result folder
 PART = re.compile(rf"{FOLDER}/(?:[0-9a-f]{{12}}|code[0-9]*)(?=/)")  # a folder of copies

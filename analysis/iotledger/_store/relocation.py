@@ -51,7 +51,8 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
             if is_copy:
                 # Without an origin, no finished run has used the file, or an earlier release has
                 # made the runs.
-                has_same_origin = origins.get(stored) in (None, file.origin(folder))
+                of_stage = file.origin(folder / inputs.STAGES / "stage")  # where `precision` runs
+                has_same_origin = origins.get(stored) in (None, file.origin(folder), of_stage)
             else:
                 has_same_origin = not digest
             if has_same_origin or digest == file.digest:
