@@ -183,7 +183,7 @@ def test_the_methods_say_where_the_cost_of_each_operation_comes_from(tmp_path):
 
     text = describe_methods(tmp_path, work, "crypto: { operations: { puf: 1ms } }")
 
-    assert "the costs given in the scenario for puf" in text
-    assert "the measured costs of the profile x86-server for sha-256" in text
-    assert "the estimated costs of the profile x86-server for rsa-oaep-decrypt(1500)" in text
+    assert "The costs of puf were given in the scenario." in text
+    assert "For the profile x86-server, the costs of sha-256 were measured." in text
+    assert "x86-server, the costs of rsa-oaep-decrypt(1500) were estimated" in text
     assert "of their own" not in text

@@ -25,11 +25,6 @@ from .subject import Tables, once
 
 SECTION = "authentication"
 NO_ANSWER = "no answer"  # the outcome after the loss of datagrams
-ORIGINS = {
-    "measured": "measured",
-    "published": "taken from published measurements",
-    "estimated": "estimated, in whole or in part",
-}
 
 
 class Authentications(Activity):
@@ -99,17 +94,7 @@ class Authentications(Activity):
             schemes = listed(sorted(set(steps["scheme"])))
             yield f"The messages of {schemes} used {str(transport).upper()}."
         yield "The operations of the schemes were charged without executing them."
-        rows = tables.described(OPERATIONS)
-        rows = rows.assign(
-            operation=rows["operation"].replace("", "the steps' plain times"),
-            profile=rows["profile"].mask(rows["origin"] == "given", ""),
-        )
-        for (origin, profile), of_origin in rows.groupby(["origin", "profile"]):
-            names = listed(sorted(set(of_origin["operation"])))
-            if profile:
-                yield f"For the profile {profile}, the costs of {names} were {ORIGINS[origin]}."
-            else:
-                yield f"The costs of {names} were given in the scenario."
+        yield from scheme_costs.describe_origins(tables.described(OPERATIONS))
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)

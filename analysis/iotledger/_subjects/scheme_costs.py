@@ -19,6 +19,11 @@ from .._figures.report_page import Table
 STEPS, OPERATIONS = "scheme_steps", "scheme_operations"  # the tables of the simulator
 ALL_PARTIES = "all parties"  # no party's name has a space
 ESTIMATED = "*"
+ORIGINS = {
+    "measured": "measured",
+    "published": "taken from published measurements",
+    "estimated": "estimated, in whole or in part",
+}
 LATEX_WORDS = {"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}"}
 LATEX_WORDS |= {"<": r"\textless{}", ">": r"\textgreater{}", "×": r"$\times$"}
 LATEX_WORDS |= {"[": "{[}", "|": r"\textbar{}"}  # a row cannot begin with a bracket
@@ -191,6 +196,19 @@ def describe_operations(rows: pd.DataFrame) -> str:
         elif count := int(of_name["count"].sum()):
             terms.append(f"{count} × {name}{mark}" if count > 1 else f"{name}{mark}")
     return " + ".join(terms)
+
+
+def describe_origins(rows: pd.DataFrame) -> Iterator[str]:
+    """Say where the costs in scheme_operations.csv or computations.csv come from."""
+    rows = rows[["origin", "profile", "operation"]].astype(str)
+    rows["operation"] = rows["operation"].replace("", "the steps' plain times")
+    rows["profile"] = rows["profile"].mask(rows["origin"] == "given", "")
+    for (origin, profile), of_origin in rows.groupby(["origin", "profile"]):
+        names = listed(sorted(set(of_origin["operation"])))
+        if profile:
+            yield f"For the profile {profile}, the costs of {names} were {ORIGINS[origin]}."
+        else:
+            yield f"The costs of {names} were given in the scenario."
 
 
 def _write_latex_row(cells: Sequence[str]) -> str:

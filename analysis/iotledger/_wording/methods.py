@@ -6,11 +6,14 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any, Mapping
+from typing import Any, Iterator, Mapping
+
+import pandas as pd
 
 from .._base.heading import Heading
 from .._base.places import DIRTY
 from .._base.text import listed, noun, percent
+from .._subjects.scheme_costs import describe_origins
 from .._subjects.tables import Tables
 from .._trust import trust
 from .._trust.remarks import Cost, capital
@@ -25,12 +28,6 @@ LEVELS = {
     "message": "at message level (without individual packets)",
 }
 SOCKET_OPERATIONS = ("socket-read", "socket-write")  # of a profile; they are no cryptography
-ORIGINS = {
-    "measured": "the measured costs of the profile {}",
-    "published": "the published costs of the profile {}",
-    "estimated": "the estimated costs of the profile {}",
-    "given": "the costs given in the scenario",
-}
 COMMIT_DIGITS = 12  # enough to be unique in any repository
 
 
@@ -114,28 +111,15 @@ def _list_operations(tables: Tables, table: str) -> set[str]:
     return {name for rows in pieces for name in rows["operation"]}
 
 
-def _describe_computations(tables: Tables) -> list[str]:
-    """Return what device programs computed, and where each cost comes from."""
-    if "computations" not in tables:
-        return []
-    names: dict[tuple[str, str], set[str]] = {}  # by origin and profile
-    for rows in tables.pieces("computations", ["origin", "profile", "operation"]):
-        for origin, profile, name in zip(rows["origin"], rows["profile"], rows["operation"]):
-            if name:
-                names.setdefault((origin, "" if origin == "given" else profile), set()).add(name)
-    costs = [
-        f"{ORIGINS[origin].format(profile)} for {listed(sorted(operations))}"
-        for (origin, profile), operations in sorted(names.items())
-    ]
-    sentences = []
-    if costs:
-        sentences.append(
-            "Device programs were charged for operations without executing them, with "
-            f"{'; '.join(costs)}."
-        )
-    if "" in _list_operations(tables, "computations"):
-        sentences.append("Device programs set computation times of their own.")
-    return sentences
+def _describe_computations(tables: Tables) -> Iterator[str]:
+    """Say what device programs computed, and where each cost comes from."""
+    operations = _list_operations(tables, "computations")
+    if operations - {""}:
+        yield "Device programs were charged for operations without executing them."
+        rows = pd.concat(tables.pieces("computations", ["origin", "profile", "operation"]))
+        yield from describe_origins(rows[rows["operation"] != ""])
+    if "" in operations:
+        yield "Device programs set computation times of their own."
 
 
 def _tell_runs(tables: Tables, facts: Mapping[str, Any]) -> str:
