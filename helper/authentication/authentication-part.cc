@@ -84,21 +84,30 @@ class AuthenticationPart : public SimulationPart
                                                             !isTls && m_options->transport == "udp",
                                                             m_options->connection == "new"},
                            [this](bool isTimeout) { HandleEnded(isTimeout); });
+        for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
+        {
+            auto local = m_layout->GetNodes(party).begin();
+            for (const auto& environment : m_environments.at(m_scheme.GetParties()[party]))
+            {
+                m_members.push_back({party, environment, *local++});
+            }
+        }
         stream += InstallArrivals(stream); // first, so that all schemes have the same arrivals
         isTls ? InstallTls(stream) : InstallScheme(stream);
         for (const auto& [party, environments] : m_environments)
         {
-            for (const auto& own : environments)
+            for (const auto& placed : environments)
             {
                 m_network.resources->Watch(
-                    ResourceRecorder::Source::Of(own.node, own.name, party, own.machine));
+                    ResourceRecorder::Source::Of(placed.node, placed.name, party, placed.machine));
             }
         }
-        for (std::size_t place = 0; place < m_members.size() && !m_network.faults.IsEmpty();
-             ++place)
+        if (!m_network.faults.IsEmpty())
         {
-            m_network.faults.AddProgram(m_members[place].environment->name,
-                                        *m_members[place].program);
+            for (const auto& member : m_members)
+            {
+                m_network.faults.AddProgram(member.local.name, *member.program);
+            }
         }
     }
 
@@ -163,8 +172,10 @@ class AuthenticationPart : public SimulationPart
     /// A node that takes part in the chosen scheme.
     struct Member
     {
-        const Environment* environment;
-        std::unique_ptr<AuthenticationParty> program;
+        std::size_t party;
+        const Environment& environment;
+        const PartyNode& local;
+        std::unique_ptr<AuthenticationParty> program{};
     };
 
     /// When a device authenticates.
@@ -188,13 +199,16 @@ class AuthenticationPart : public SimulationPart
         for (const auto& party : m_scheme.GetParties())
         {
             auto& ofParty = nodes.emplace_back();
-            for (const auto& own : m_environments.at(party))
+            for (const auto& placed : m_environments.at(party))
             {
-                const auto& link = m_network.description->Get(own.name).link;
+                const auto& link = m_network.description->Get(placed.name).link;
                 const auto address =
-                    Ipv4Address::ConvertFrom(m_network.topology->GetAddress(own.node));
-                ofParty.push_back(
-                    {own.name, own.node->GetId(), address, link.hasPackets, !link.cell.empty()});
+                    Ipv4Address::ConvertFrom(m_network.topology->GetAddress(placed.node));
+                ofParty.push_back({placed.name,
+                                   placed.node->GetId(),
+                                   address,
+                                   link.hasPackets,
+                                   !link.cell.empty()});
             }
         }
         const auto& parties = m_scheme.GetParties();
@@ -246,42 +260,37 @@ class AuthenticationPart : public SimulationPart
         const auto mtu = static_cast<uint32_t>(m_network.scenario.GetSize("network.mtu"));
         const PartyWiring wiring(m_layout, *m_options, m_network.transport, m_network.flows, mtu);
         wiring.SetObserver(*m_recorder);
-        for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
+        Ptr<UniformRandomVariable> random; // of the party
+        std::map<std::string, std::shared_ptr<const StepCosts>> costsByHost;
+        for (auto& [party, environment, local, program] : m_members)
         {
-            const auto random = CreateObject<UniformRandomVariable>();
-            random->SetStream(stream++);
-            std::map<std::string, std::shared_ptr<const StepCosts>> costsByHost;
-            auto own = m_layout->GetNodes(party).begin();
-            for (const auto& environment : m_environments.at(m_scheme.GetParties()[party]))
+            if (&local == m_layout->GetNodes(party).data())
             {
-                const HostPlacement& host = *m_network.description->Get(environment.name).host;
-                auto& costs = costsByHost[host.name];
-                if (!costs)
-                {
-                    costs = std::make_shared<StepCosts>(m_scheme,
-                                                        party,
-                                                        environment.machine.profile,
-                                                        host.operations);
-                }
-                stream += m_mqtt ? environment.crypto->AssignStreams(stream) : 0;
-                auto program =
-                    wiring.Make(party,
-                                *own,
-                                environment.node,
-                                {environment.machine.host,
-                                 m_mqtt ? MakeLoop(environment, m_scheme.GetParties()[party])
-                                        : MakeExecutor(environment),
-                                 costs,
-                                 random},
-                                m_mqtt ? MakeMqttCarrier(environment, *own, *random) : nullptr);
-                m_members.push_back({&environment, std::move(program)});
-                ++own;
+                random = CreateObject<UniformRandomVariable>();
+                random->SetStream(stream++);
+                costsByHost.clear();
             }
+            const HostPlacement& host = *m_network.description->Get(local.name).host;
+            const Machine& machine = environment.machine;
+            auto& costs = costsByHost[host.name];
+            if (!costs)
+            {
+                costs =
+                    std::make_shared<StepCosts>(m_scheme, party, machine.profile, host.operations);
+            }
+            stream += m_mqtt ? environment.crypto->AssignStreams(stream) : 0;
+            const auto executor = m_mqtt ? MakeLoop(environment, m_scheme.GetParties()[party])
+                                         : MakeExecutor(environment);
+            program = wiring.Make(party,
+                                  local,
+                                  environment.node,
+                                  {machine.host, executor, costs, random},
+                                  m_mqtt ? MakeMqttCarrier(environment, local, *random) : nullptr);
         }
     }
 
     std::unique_ptr<SchemeCarrier> MakeMqttCarrier(const Environment& environment,
-                                                   const PartyNode& own,
+                                                   const PartyNode& local,
                                                    UniformRandomVariable& random) const
     {
         const auto client = m_mqtt->AddClient(environment, environment.name);
@@ -290,12 +299,12 @@ class AuthenticationPart : public SimulationPart
         {
             client->KeepSession();
         }
-        client->SetStartTime(
-            Seconds(random.GetValue())); // as with the default of traffic.startSpread
+        // As with the default of traffic.startSpread.
+        client->SetStartTime(Seconds(random.GetValue()));
         m_network.connections.Watch(client,
                                     environment.name,
                                     m_mqtt->GetBrokers()[environment.broker].environment.name);
-        return std::make_unique<MqttCarrier>(client, own, qos);
+        return std::make_unique<MqttCarrier>(client, local, qos);
     }
 
     void InstallTls(int64_t stream)
@@ -311,35 +320,26 @@ class AuthenticationPart : public SimulationPart
                                m_options->connection == "open",
                                &*m_recorder,
                                std::make_shared<HandshakePairing>(*m_recorder)});
-        for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
+        // All servers have the certificate of the first, as the replicas of one service do.
+        const auto& service = m_layout->GetNodes(1).front().name;
+        for (auto& [party, environment, local, program] : m_members)
         {
-            auto own = m_layout->GetNodes(party).begin();
-            for (const auto& environment : m_environments.at(m_scheme.GetParties()[party]))
-            {
-                const auto crypto = CreateObject<Crypto>();
-                crypto->SetAttribute("Execution",
-                                     StringValue(scenario.GetText("crypto.execution")));
-                crypto->SetProfile(environment.machine.profile);
-                stream += crypto->AssignStreams(stream);
-                // All servers have the certificate of the first, as the replicas of one service do.
-                const auto& service = m_layout->GetNodes(1).front().name;
-                const auto tls = m_tls->Wrap(own->isDevice ? own->name : service,
-                                             service,
-                                             m_network.transport,
-                                             crypto,
-                                             nullptr);
-                const auto place = static_cast<uint32_t>(own - m_layout->GetNodes(party).begin());
-                const auto& server =
-                    m_layout->Find(1, m_layout->NumberSession(own->isDevice ? place : 0, 0));
-                const TlsParty::Equipment equipment{environment.node,
-                                                    environment.machine.host,
-                                                    MakeExecutor(environment),
-                                                    tls,
-                                                    m_network.transport,
-                                                    server.address};
-                m_members.push_back(
-                    {&environment, std::make_unique<TlsParty>(settings, *own++, equipment)});
-            }
+            const auto crypto = CreateObject<Crypto>();
+            crypto->SetAttribute("Execution", StringValue(scenario.GetText("crypto.execution")));
+            crypto->SetProfile(environment.machine.profile);
+            stream += crypto->AssignStreams(stream);
+            const auto& subject = local.isDevice ? local.name : service;
+            const auto place = static_cast<uint32_t>(&local - m_layout->GetNodes(party).data());
+            const auto& server =
+                m_layout->Find(1, m_layout->NumberSession(local.isDevice ? place : 0, 0));
+            const TlsParty::Equipment equipment{
+                environment.node,
+                environment.machine.host,
+                MakeExecutor(environment),
+                m_tls->Wrap(subject, service, m_network.transport, crypto, nullptr),
+                m_network.transport,
+                server.address};
+            program = std::make_unique<TlsParty>(settings, local, equipment);
         }
         m_tls->Certify();
     }
@@ -351,14 +351,14 @@ class AuthenticationPart : public SimulationPart
         m_watchdog.SetProgressCallback([this] { m_network.waits->ReportProgress(); });
         m_watchdog.Start(m_options->timeout, [this] { HandleStalled(); });
         m_network.waits->Begin(this);
-        for (const auto& [environment, program] : m_members)
+        for (const auto& [party, environment, local, program] : m_members)
         {
-            if (const auto station = environment->node->GetObject<CellStation>())
+            if (const auto station = environment.node->GetObject<CellStation>())
             {
                 ++m_unready; // its first frame arrives once it has associated
                 station->Send(Radio::UP, ARP_PACKET, [this] { HandleReady(); });
             }
-            const Freezer::Scope ofNode(environment->node);
+            const Freezer::Scope ofNode(environment.node);
             ++m_unready;
             program->Start([this] { HandleReady(); });
         }
@@ -429,7 +429,7 @@ class AuthenticationPart : public SimulationPart
             m_recorder->HandleStarted(session);
             const Member& member =
                 m_members[&m_layout->Find(0, session) - m_layout->GetNodes(0).data()];
-            Freezer::Call(Freezer::GetPrograms(member.environment->node),
+            Freezer::Call(Freezer::GetPrograms(member.environment.node),
                           [&member, session] { member.program->Authenticate(session); });
         });
     }

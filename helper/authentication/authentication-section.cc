@@ -15,9 +15,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
-#include "ns3/scheme-checks.h"
-#include "ns3/scheme-reader.h"
-#include "ns3/scheme-tables.h"
 #include "ns3/section.h"
 #include "ns3/udp-carrier.h"
 
@@ -77,7 +74,7 @@ ReadSchemes(ScenarioPoint& point, AuthenticationSettings& settings)
             {
                 throw ScenarioError(scheme.location,
                                     key,
-                                    "a name other than tls, of up to 60 characters",
+                                    "a name other than tls, of up to 60 bytes",
                                     name);
             }
             settings.schemes.emplace(scheme.key, ReadScheme(scheme, ListKeys(settings.parties)));
@@ -318,10 +315,9 @@ class AuthenticationSection : public Section
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override
     {
         const auto& settings = point.Get<AuthenticationSettings>();
-        const AuthenticationScheme scheme = settings.GetChosen();
-        for (const auto& party : scheme.GetParties())
+        if (settings.UsesBroker(point))
         {
-            if (settings.UsesBroker(point))
+            for (const auto& party : settings.schemes.at(settings.chosen).GetParties())
             {
                 plan.AssignBrokers(party);
             }

@@ -9,15 +9,20 @@
 
 #include "ns3/authentication-scheme.h"
 #include "ns3/node-group.h"
+#include "ns3/scenario-value.h"
 
 #include <cstdint>
 #include <map>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
 namespace iotledger
 {
+
+class NetworkDescription;
+class ScenarioPoint;
 
 /// What the section `authentication` says. Internal.
 struct AuthenticationSettings
@@ -39,6 +44,21 @@ struct AuthenticationSettings
     /// @return whether the latency of a scheme includes opening a TCP connection.
     static bool OpensConnection(const ScenarioFields& scenario, const std::string& scheme);
 };
+
+/// @return the key of a step or of its field, as errors name it. Internal. @param step from 0
+std::string NameStep(const std::string& scheme, std::size_t step, const std::string& field = "");
+
+/// Reads an entry of `authentication.schemes`. Internal. @throws ScenarioError
+AuthenticationScheme ReadScheme(const ScenarioEntry& scheme,
+                                const std::vector<std::string>& parties);
+
+/// Refuses an operation of a scheme for which a node of its party has no cost, and warns of given
+/// costs that the steps spell in another way. Internal. @throws ScenarioError
+void CheckSchemeCosts(ScenarioPoint& point);
+
+/// Adds scheme_steps.csv and scheme_operations.csv, which need no simulation, to a description.
+/// Internal.
+void DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network);
 
 } // namespace iotledger
 } // namespace ns3

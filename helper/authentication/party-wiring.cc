@@ -47,19 +47,19 @@ PartyWiring::SetObserver(AuthenticationObserver& observer) const
 
 std::unique_ptr<SchemeParty>
 PartyWiring::Make(std::size_t party,
-                  const PartyNode& own,
+                  const PartyNode& local,
                   const Ptr<Node>& node,
                   SchemeParty::Equipment equipment,
                   std::unique_ptr<SchemeCarrier> carrier) const
 {
     if (m_udp)
     {
-        carrier = std::make_unique<UdpCarrier>(m_udp, node, own);
+        carrier = std::make_unique<UdpCarrier>(m_udp, node, local);
     }
     if (m_tcp)
     {
-        auto tcp = std::make_unique<TcpCarrier>(m_tcp, node, own);
-        for (auto [peer, end] = m_peers.equal_range(own.id); peer != end; ++peer)
+        auto tcp = std::make_unique<TcpCarrier>(m_tcp, node, local);
+        for (auto [peer, end] = m_peers.equal_range(local.id); peer != end; ++peer)
         {
             tcp->AddPeer(*peer->second);
         }

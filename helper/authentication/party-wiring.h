@@ -36,10 +36,10 @@ class PartyWiring
 
     void SetObserver(AuthenticationObserver& observer) const; //!< of all its programs
 
-    /// @param own one of the layout's nodes of @p party
+    /// @param local one of the layout's nodes of @p party
     /// @param carrier of a transport other than UDP and TCP
     std::unique_ptr<SchemeParty> Make(std::size_t party,
-                                      const PartyNode& own,
+                                      const PartyNode& local,
                                       const Ptr<Node>& node,
                                       SchemeParty::Equipment equipment,
                                       std::unique_ptr<SchemeCarrier> carrier = nullptr) const;

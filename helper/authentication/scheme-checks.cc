@@ -4,8 +4,6 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#include "scheme-checks.h"
-
 #include "ns3/authentication-section.h"
 #include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
@@ -14,7 +12,6 @@
 #include "ns3/operation-cost.h"
 #include "ns3/post-quantum.h"
 #include "ns3/scenario-point.h"
-#include "ns3/scheme-reader.h"
 #include "ns3/tls-protocol.h"
 
 #include <algorithm>

@@ -4,8 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#include "scheme-reader.h"
-
+#include "ns3/authentication-section.h"
 #include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
 #include "ns3/near-names.h"

@@ -4,8 +4,6 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#include "scheme-tables.h"
-
 #include "ns3/authentication-rows.h"
 #include "ns3/authentication-section.h"
 #include "ns3/flow-channel.h"
@@ -136,7 +134,7 @@ class SchemeTables
         auto row =
             std::find_if(computations.begin() + static_cast<std::ptrdiff_t>(m_firstOfStep),
                          computations.end(),
-                         [&operation](const auto& own) { return own.operation == operation; });
+                         [&operation](const auto& other) { return other.operation == operation; });
         if (row == computations.end())
         {
             row = computations.insert(row,

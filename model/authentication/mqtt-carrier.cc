@@ -19,9 +19,9 @@ MqttCarrier::GetTopic(const std::string& node)
     return "auth/" + node;
 }
 
-MqttCarrier::MqttCarrier(Ptr<MqttClient> client, const PartyNode& own, uint8_t qos)
+MqttCarrier::MqttCarrier(Ptr<MqttClient> client, const PartyNode& local, uint8_t qos)
     : m_client(std::move(client)),
-      m_own(own),
+      m_local(local),
       m_qos(qos)
 {
 }
@@ -42,7 +42,7 @@ MqttCarrier::Start(Listener& listener, std::function<void()> ready)
     };
     m_client->SetCallbacks(
         [this, subscribed] {
-            m_client->Subscribe({{GetTopic(m_own.name), m_qos}}, subscribed);
+            m_client->Subscribe({{GetTopic(m_local.name), m_qos}}, subscribed);
         },
         [&listener](const MqttPublish& publish, const Time& /* arrived */) {
             listener.HandleMessage(publish.payload);

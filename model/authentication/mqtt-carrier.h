@@ -24,8 +24,8 @@ class MqttCarrier : public SchemeCarrier
   public:
     static std::string GetTopic(const std::string& node);
 
-    /// @param own must outlive this
-    MqttCarrier(Ptr<MqttClient> client, const PartyNode& own, uint8_t qos);
+    /// @param local must outlive this
+    MqttCarrier(Ptr<MqttClient> client, const PartyNode& local, uint8_t qos);
 
     void Start(Listener& listener, std::function<void()> ready) override;
     void Stop() override;
@@ -33,7 +33,7 @@ class MqttCarrier : public SchemeCarrier
 
   private:
     Ptr<MqttClient> m_client;
-    const PartyNode& m_own;
+    const PartyNode& m_local;
     uint8_t m_qos;
     std::function<void()> m_ready; //!< null once it was called
 };

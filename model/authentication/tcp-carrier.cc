@@ -16,10 +16,10 @@ namespace iotledger
 
 TcpCarrier::TcpCarrier(std::shared_ptr<const Settings> settings,
                        Ptr<Node> node,
-                       const PartyNode& own)
+                       const PartyNode& local)
     : m_settings(std::move(settings)),
       m_node(std::move(node)),
-      m_own(own)
+      m_local(local)
 {
 }
 
@@ -113,7 +113,7 @@ TcpCarrier::EndSession(uint32_t session, bool isComplete)
 TcpCarrier::Route
 TcpCarrier::FindRoute(const PartyNode& peer, uint32_t session) const
 {
-    const bool isNew = m_settings->hasNewConnections && (m_own.isDevice || peer.isDevice);
+    const bool isNew = m_settings->hasNewConnections && (m_local.isDevice || peer.isDevice);
     return {isNew ? session : ALL_SESSIONS, peer.id};
 }
 

@@ -38,8 +38,8 @@ class TcpCarrier : public SchemeCarrier
         bool hasNewConnections; //!< of a device, for each session
     };
 
-    /// @param own must outlive this
-    TcpCarrier(std::shared_ptr<const Settings> settings, Ptr<Node> node, const PartyNode& own);
+    /// @param local must outlive this
+    TcpCarrier(std::shared_ptr<const Settings> settings, Ptr<Node> node, const PartyNode& local);
 
     /// Has Start connect to a node, unless the two have a new connection for each session.
     void AddPeer(const PartyNode& peer);
@@ -70,7 +70,7 @@ class TcpCarrier : public SchemeCarrier
 
     std::shared_ptr<const Settings> m_settings;
     Ptr<Node> m_node;
-    const PartyNode& m_own;
+    const PartyNode& m_local;
     std::vector<const PartyNode*> m_peers;
     Listener* m_listener{nullptr};
     std::map<uint64_t, Connection> m_connections; //!< by number

@@ -198,10 +198,10 @@ class TlsParty::Doorway : public Transport
 };
 
 TlsParty::TlsParty(std::shared_ptr<const Settings> settings,
-                   const PartyNode& own,
+                   const PartyNode& local,
                    Equipment equipment)
     : m_settings(std::move(settings)),
-      m_own(own),
+      m_local(local),
       m_equipment(std::move(equipment)),
       m_doorway(CreateObject<Doorway>(*this))
 {
@@ -214,7 +214,7 @@ void
 TlsParty::Start(std::function<void()> ready)
 {
     m_isDown = false;
-    if (!m_own.isDevice)
+    if (!m_local.isDevice)
     {
         m_equipment.tls->Listen(
             m_equipment.node,
@@ -267,7 +267,7 @@ TlsParty::Crash()
     for (const auto& [number, connection] : std::exchange(m_connections, {}))
     {
         connection.channel->Abort();
-        if (m_own.isDevice)
+        if (m_local.isDevice)
         {
             m_settings->observer->HandleFailure(number,
                                                 AuthenticationObserver::Failure::DEVICE_DOWN);
@@ -277,7 +277,7 @@ TlsParty::Crash()
     {
         spare->channel->Abort();
     }
-    if (!m_own.isDevice)
+    if (!m_local.isDevice)
     {
         m_equipment.tls->StopListening(m_equipment.node, SchemeLayout::PORT);
     }
@@ -319,7 +319,7 @@ TlsParty::Connect()
 void
 TlsParty::ConnectAhead()
 {
-    if (!m_own.isDevice || !m_settings->connectsAhead || m_spare)
+    if (!m_local.isDevice || !m_settings->connectsAhead || m_spare)
     {
         return;
     }

@@ -79,8 +79,8 @@ class TlsParty : public AuthenticationParty
         Ipv4Address server; //!< of a client
     };
 
-    /// @param own must outlive this
-    TlsParty(std::shared_ptr<const Settings> settings, const PartyNode& own, Equipment equipment);
+    /// @param local must outlive this
+    TlsParty(std::shared_ptr<const Settings> settings, const PartyNode& local, Equipment equipment);
     ~TlsParty() override;
 
     void Start(std::function<void()> ready) override;
@@ -109,7 +109,7 @@ class TlsParty : public AuthenticationParty
     void Remove(uint32_t number);
 
     std::shared_ptr<const Settings> m_settings;
-    const PartyNode& m_own;
+    const PartyNode& m_local;
     Equipment m_equipment;
     std::map<uint32_t, Connection> m_connections; //!< by session; of a server, by their count
     std::map<Address, Ptr<Meter>> m_handshakes;   //!< of a server, by peer

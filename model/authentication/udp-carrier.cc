@@ -37,10 +37,10 @@ UdpCarrier::Fragment(uint64_t bytes, uint32_t mtu)
     return {packets, piece + IP_HEADER, last + IP_HEADER, data + uint64_t{packets} * IP_HEADER};
 }
 
-UdpCarrier::UdpCarrier(std::shared_ptr<Network> network, Ptr<Node> node, const PartyNode& own)
+UdpCarrier::UdpCarrier(std::shared_ptr<Network> network, Ptr<Node> node, const PartyNode& local)
     : m_network(std::move(network)),
       m_node(std::move(node)),
-      m_own(own)
+      m_local(local)
 {
 }
 
@@ -49,15 +49,15 @@ UdpCarrier::Start(Listener& listener, std::function<void()> ready)
 {
     m_listener = &listener;
     auto& carriers = m_network->carriers;
-    carriers.resize(std::max<std::size_t>(carriers.size(), m_own.id + 1));
-    carriers[m_own.id] = this;
+    carriers.resize(std::max<std::size_t>(carriers.size(), m_local.id + 1));
+    carriers[m_local.id] = this;
     if (!m_socket && m_node->GetObject<UdpSocketFactory>())
     {
         m_socket = Socket::CreateSocket(m_node, UdpSocketFactory::GetTypeId());
         const bool isBound =
             m_socket->Bind(InetSocketAddress(Ipv4Address::GetAny(), SchemeLayout::PORT)) == 0;
         NS_ABORT_MSG_IF(!isBound,
-                        m_own.name << ": UDP port " << SchemeLayout::PORT << " is in use");
+                        m_local.name << ": UDP port " << SchemeLayout::PORT << " is in use");
         m_socket->SetRecvCallback(MakeCallback(&UdpCarrier::ReadSocket, this));
     }
     if (ready)
@@ -75,9 +75,9 @@ UdpCarrier::Stop()
 void
 UdpCarrier::Send(const PartyNode& to, uint32_t /* session */, const SharedBytes& message)
 {
-    const Freezer::Scope ofKernel(m_own.id);
-    if (m_network->flows && !m_own.isStation && !to.isStation &&
-        !(m_own.hasPackets && to.hasPackets))
+    const Freezer::Scope ofKernel(m_local.id);
+    if (m_network->flows && !m_local.isStation && !to.isStation &&
+        !(m_local.hasPackets && to.hasPackets))
     {
         SendTrain(to.id, message);
         return;
@@ -101,7 +101,7 @@ UdpCarrier::SendTrain(uint32_t to, const SharedBytes& message)
     train.largest += FlowChannel::PPP_HEADER;
     train.last += FlowChannel::PPP_HEADER;
     train.total += uint64_t{train.packets} * FlowChannel::PPP_HEADER;
-    const auto passage = m_network->flows->Send(m_own.id, to, train);
+    const auto passage = m_network->flows->Send(m_local.id, to, train);
     if (passage.lost > 0)
     {
         return;
@@ -139,7 +139,7 @@ UdpCarrier::ReadSocket(Ptr<Socket> socket)
 void
 UdpCarrier::Deliver(const SharedBytes& message)
 {
-    Freezer::Call(m_own.id | Freezer::PROGRAMS, [this, message] {
+    Freezer::Call(m_local.id | Freezer::PROGRAMS, [this, message] {
         if (m_listener)
         {
             m_listener->HandleMessage(message);

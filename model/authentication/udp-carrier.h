@@ -44,8 +44,8 @@ class UdpCarrier : public SchemeCarrier
     /// @return the IP packets of a datagram. @param bytes of its payload
     static FlowNetwork::Train Fragment(uint64_t bytes, uint32_t mtu);
 
-    /// @param own must outlive this
-    UdpCarrier(std::shared_ptr<Network> network, Ptr<Node> node, const PartyNode& own);
+    /// @param local must outlive this
+    UdpCarrier(std::shared_ptr<Network> network, Ptr<Node> node, const PartyNode& local);
 
     void Start(Listener& listener, std::function<void()> ready) override;
     void Stop() override;
@@ -59,7 +59,7 @@ class UdpCarrier : public SchemeCarrier
 
     std::shared_ptr<Network> m_network;
     Ptr<Node> m_node;
-    const PartyNode& m_own;
+    const PartyNode& m_local;
     Ptr<Socket> m_socket;          //!< null: the node has no Internet stack
     Listener* m_listener{nullptr}; //!< null: it is stopped
 };

@@ -48,10 +48,11 @@ RefuseOperation(const std::string& name, const CryptoProfile& profile, const Giv
     auto known = ListKeys(given);
     for (const auto& entry : CRYPTO_OPERATIONS)
     {
-        const std::string own(entry.name);
-        if (CanBeNamed(entry.operation) && profile.Has(entry.operation) && given.count(own) == 0)
+        const std::string candidate(entry.name);
+        if (CanBeNamed(entry.operation) && profile.Has(entry.operation) &&
+            given.count(candidate) == 0)
         {
-            known.push_back(own);
+            known.push_back(candidate);
         }
     }
     const auto meant = FindOtherSpelling(SplitOperationName(name).first, known);
@@ -126,7 +127,7 @@ OperationCost::OperationCost(const std::string& name,
     }
     const auto* entry = std::find_if(CRYPTO_OPERATIONS.begin(),
                                      CRYPTO_OPERATIONS.end(),
-                                     [&base](const auto& own) { return own.name == base; });
+                                     [&base](const auto& known) { return known.name == base; });
     if (entry == CRYPTO_OPERATIONS.end() || !CanBeNamed(entry->operation) ||
         !profile->Has(entry->operation))
     {
