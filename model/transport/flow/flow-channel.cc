@@ -8,6 +8,7 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/flow-nat.h"
+#include "ns3/flow-window.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
 #include "ns3/network-cuts.h"
@@ -68,7 +69,6 @@ FlowChannel::Open(std::shared_ptr<const FlowSettings> settings,
     m_framing = std::move(framing);
     m_route = m_settings->network->FindRoute(node, peerNode);
     m_peerPort = peerPort;
-    m_window = m_settings->initialCwnd;
     m_noDelay = m_settings->noDelay;
     const auto buffers = NodeTcpBuffers::Get(*NodeList::GetNode(node),
                                              {m_settings->sendBuffer, m_settings->receiveBuffer});
@@ -77,7 +77,7 @@ FlowChannel::Open(std::shared_ptr<const FlowSettings> settings,
     m_latency = (m_settings->network->GetLatency(node, peerNode, HEADERS) +
                  m_settings->network->GetLatency(peerNode, node, HEADERS))
                     .GetTimeStep();
-    m_roundTrip = m_latency;
+    m_roundTrip.Add(DirectSimulator::GetSteps(), m_latency, m_settings->minRto.GetTimeStep());
     m_lead = m_settings->network->GetLead(peerNode).GetTimeStep();
 }
 
@@ -337,8 +337,7 @@ FlowChannel::Retransmit(uint32_t attempt, Steps wait)
             causes->SendSegment(this, 0, false);
         }
         TakeAcknowledged(DirectSimulator::GetSteps());
-        ShrinkWindow();
-        m_window = 1; // RFC 5681, section 3.1: the loss window
+        UseWindow().HandleTimeout();
         Push();
     }
     else
@@ -389,13 +388,9 @@ FlowChannel::Push()
     Prefetch(m_other ? m_other->m_flights.data() : nullptr);
     const Steps now = DirectSimulator::GetSteps();
     TakeAcknowledged(now);
-    if (m_flights.empty())
+    if (m_window && m_flights.empty())
     {
-        RestartWindow(now);
-        if (m_cubic)
-        {
-            m_cubic->HandlePauseEnd(TimeStep(now));
-        }
+        m_window->HandlePauseEnd(now, GetTimeout());
     }
     const uint64_t room = GetRoom();
     // Only the end of what waits goes in a segment that is not full, unless buffers have room for
@@ -493,7 +488,7 @@ FlowChannel::FindObstacle()
     {
         return SocketObstacle::NAGLE;
     }
-    if (m_flyingSegments >= m_window)
+    if (m_flyingSegments >= GetWindow())
     {
         return SocketObstacle::CONGESTION_WINDOW;
     }
@@ -516,19 +511,20 @@ uint64_t
 FlowChannel::GetRoom()
 {
     const uint64_t buffer = std::min(GetSendBuffer(), GetPeerRoom());
-    if (m_flyingSegments >= m_window || m_flyingBytes >= buffer)
+    if (m_flyingSegments >= GetWindow() || m_flyingBytes >= buffer)
     {
         return 0;
     }
-    return std::min(uint64_t{m_window - m_flyingSegments} * m_settings->segmentSize,
+    return std::min(uint64_t{GetWindow() - m_flyingSegments} * m_settings->segmentSize,
                     buffer - m_flyingBytes);
 }
 
 uint64_t
 FlowChannel::GetSendBuffer() const
 {
-    return m_sendBuffer > 0 ? m_sendBuffer
-                            : LinuxTcpSocket::GetTunedSendBuffer(m_window, m_settings->segmentSize);
+    return m_sendBuffer > 0
+               ? m_sendBuffer
+               : LinuxTcpSocket::GetTunedSendBuffer(GetWindow(), m_settings->segmentSize);
 }
 
 inline std::vector<FlowChannel::Flight>::iterator
@@ -542,13 +538,21 @@ FlowChannel::TakeAcknowledged(Steps now)
 {
     uint32_t segments = 0;
     uint64_t bytes = 0;
+    if (m_window)
+    {
+        GrowWindow(now);
+    }
     auto end = GetFirstFlight();
     for (; end != m_flights.end() && (end->acked <= now || m_hasOvertaking); ++end)
     {
         if (end->acked <= now)
         {
-            m_roundTrip += (end->acked - end->sent - m_roundTrip) / 8; // RFC 6298, section 2.3
-            GrowFor(*end, now);
+            if (!m_window)
+            {
+                m_roundTrip.Add(end->acked,
+                                end->acked - end->sent,
+                                m_settings->minRto.GetTimeStep());
+            }
             segments += end->segments;
             bytes += end->bytes;
         }
@@ -574,34 +578,50 @@ FlowChannel::TakeAcknowledged(Steps now)
 }
 
 void
-FlowChannel::GrowFor(const Flight& flight, Steps now)
+FlowChannel::GrowWindow(Steps now)
 {
-    uint32_t acked = flight.segments;
-    bool endsSlowStart = false;
-    if (m_window < m_threshold && m_window >= LinuxCubic::HYSTART_WINDOW)
+    const uint32_t size = m_settings->segmentSize;
+    const uint64_t buffer =
+        std::min<uint64_t>(m_sendBuffer > 0 ? m_sendBuffer : UINT32_MAX, GetPeerRoom());
+    FlowWindow::Sender sender{m_flyingSegments,
+                              0,
+                              buffer / size,
+                              std::max(m_latency, MilliSeconds(1).GetTimeStep()),
+                              m_settings->minRto.GetTimeStep(),
+                              m_roundTrip};
+    uint64_t waiting = (m_waitingBytes + size - 1) / size;
+    for (auto flight = GetFirstFlight();
+         flight != m_flights.end() && (flight->acked <= now || m_hasOvertaking);
+         ++flight)
     {
-        // HyStart ends slow start as in LinuxCubic: when acknowledgements that follow each other
-        // closely take half of the shortest round trip, or when the first one comes late. That is
-        // known only after the round's samples, each of which acknowledges two segments.
-        const Steps millisecond = MilliSeconds(1).GetTimeStep();
-        const Steps shortest = std::max(m_latency, millisecond);
-        const Steps train = flight.last - flight.first;
-        const Steps half = shortest / 2;
-        const bool isTrain = train > half && train < millisecond * flight.segments;
-        const double share = isTrain ? static_cast<double>(half) / static_cast<double>(train) : 1;
-        const bool isLate =
-            flight.first + m_lead - flight.sent >
-            m_latency / 2 + LinuxCubic::GetDelayThreshold(TimeStep(shortest)).GetTimeStep();
-        acked = isLate ? std::min(flight.segments, 2 * LinuxCubic::HYSTART_SAMPLES)
-                       : static_cast<uint32_t>(flight.segments * share);
-        endsSlowStart = isTrain || isLate;
+        if (flight->acked > now)
+        {
+            continue;
+        }
+        if (flight->acked == now) // what waits was not there for earlier acknowledgments
+        {
+            sender.waiting += std::exchange(waiting, 0);
+        }
+        const Steps train = flight->GetSpacing() * (std::max(flight->segments, 2U) - 2);
+        m_window->HandleAcks({flight->segments,
+                              flight->sent,
+                              flight->clocked,
+                              flight->acked,
+                              flight->acked + train,
+                              WaitsForOwnLink(*flight)},
+                             sender);
     }
-    if (m_flyingSegments * 2 <= m_window && !m_cubic && !endsSlowStart)
+}
+
+bool
+FlowChannel::WaitsForOwnLink(const Flight& flight) const
+{
+    if (m_flights.back().left <= flight.acked)
     {
-        return; // a window that is half empty does not grow
+        return false;
     }
-    uint32_t used = 0; // when it was acknowledged
-    double unsent = 0; // of these, what still waited for this node's link
+    uint32_t used = 0;
+    double unsent = 0;
     for (std::size_t i = m_firstFlight; i < m_flights.size(); ++i)
     {
         const Flight& other = m_flights[i];
@@ -614,60 +634,23 @@ FlowChannel::GrowFor(const Flight& flight, Steps now)
                           : 0;
         }
     }
-    if (unsent * 2 > used) // as LinuxTcpSocket::WaitsForOwnLink
-    {
-        return;
-    }
-    const uint32_t size = m_settings->segmentSize;
-    const uint64_t waiting = flight.acked == now ? (m_waitingBytes + size - 1) / size : 0;
-    Grow(acked, flight.acked, used, waiting);
-    m_threshold = endsSlowStart ? m_window : m_threshold;
+    return unsent * 2 > used;
 }
 
-void
-FlowChannel::Grow(uint32_t acked, Steps at, uint32_t used, uint64_t waiting)
+FlowWindow&
+FlowChannel::UseWindow()
 {
-    if (m_cubic)
+    if (!m_window)
     {
-        m_cubic->HandleAcknowledged(TimeStep(at));
+        m_window = std::make_unique<FlowWindow>(m_settings->initialCwnd);
     }
-    if (m_window < m_threshold)
-    {
-        // Linux, tcp_is_cwnd_limited: each acknowledgement counts while more than half of the
-        // window is used. What waits follows at once.
-        while (acked > 0 && used * 2 > m_window)
-        {
-            const uint32_t step = std::min(acked, 2u); // segments of an acknowledgement
-            acked -= step;
-            used -= std::min(used, step);
-            m_window = std::min(m_window + step, m_threshold);
-            const auto sent = std::min<uint64_t>(waiting, m_window - std::min(used, m_window));
-            waiting -= sent;
-            used += static_cast<uint32_t>(sent);
-        }
-    }
-    else if (used >= m_window)
-    {
-        if (!m_cubic)
-        {
-            m_cubic = std::make_unique<CubicWindow>();
-            m_cubic->HandleAcknowledged(TimeStep(at));
-        }
-        m_window = m_cubic->Grow(m_window, acked, TimeStep(m_roundTrip), TimeStep(at));
-    }
+    return *m_window;
 }
 
-void
-FlowChannel::RestartWindow(Steps now)
+uint32_t
+FlowChannel::GetWindow() const
 {
-    // Linux, tcp_cwnd_restart: the window halves for every time-out that has passed.
-    const Steps timeout = GetTimeout();
-    for (Steps idle = now - m_lastSent - timeout; idle > 0 && m_window > m_settings->initialCwnd;
-         idle -= timeout)
-    {
-        m_threshold = std::max(m_threshold, m_window / 4 * 3);
-        m_window = std::max(m_window / 2, m_settings->initialCwnd);
-    }
+    return m_window ? m_window->GetSize() : m_settings->initialCwnd;
 }
 
 void
@@ -679,8 +662,6 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
         m_latency = (network.GetLatency(m_route.from, m_route.to, HEADERS) +
                      network.GetLatency(m_route.to, m_route.from, HEADERS))
                         .GetTimeStep();
-        // After a step up, the variance makes TCP's timeout follow at once (RFC 6298, section 2.3).
-        m_roundTrip = std::max(m_roundTrip, m_latency);
     }
     const uint32_t size = m_settings->segmentSize;
     const uint32_t segments = bytes <= size ? 1 : (bytes + size - 1) / size;
@@ -696,7 +677,10 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     const Steps acked = first + m_lead + m_latency / 2;
     const Steps left = passage.left.GetTimeStep();
     Steps arrival = passage.last.GetTimeStep();
-    Flight flight{now, first, arrival, left, acked, segments, bytes, 0, false};
+    m_flyingSegments += segments;
+    const bool usesWindow = m_window || 2 * m_flyingSegments > GetWindow();
+    const Steps clocked = usesWindow ? UseWindow().HandleSent(now, m_flyingSegments) : now;
+    Flight flight{now, clocked, first, arrival, left, acked, segments, bytes, 0, false};
     if (isLost)
     {
         arrival = GetRepaired(passage, flight);
@@ -715,21 +699,28 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
     {
         // Nagle's rule depends on whether the last segment's acknowledgement is delayed, and that
         // depends on whether the peer answers the first segment with data that it has held back.
-        m_flights.push_back({now, first, first, left, acked, 1, size, 0, false});
+        m_flights.push_back({now, now, first, first, left, acked, 1, size, 0, false});
         if (segments > 2)
         {
-            Follow({now, first, arrival, left, acked, segments - 2, bytes - size - last, 0, false});
+            Follow({now,
+                    clocked,
+                    first,
+                    arrival,
+                    left,
+                    acked,
+                    segments - 2,
+                    bytes - size - last,
+                    0,
+                    false});
         }
-        m_flights.push_back({now, arrival, arrival, left, acked, 1, last, 0, false});
+        m_flights.push_back({now, clocked, arrival, arrival, left, acked, 1, last, 0, false});
     }
     else
     {
         isLost ? m_flights.push_back(flight) : Follow(flight);
     }
-    m_flyingSegments += segments;
     m_flyingBytes += bytes;
     AwaitAcknowledgements(next);
-    m_lastSent = now;
     if (m_nat) // the last segment to pass is the acknowledgement
     {
         m_nat->Refresh(TimeStep(std::max(m_flights.back().acked, m_flights.back().last)));
@@ -787,7 +778,7 @@ FlowChannel::Follow(const Flight& flight)
 {
     constexpr uint32_t PARTS = 4;
     const bool isCrowded = flight.last - flight.first > m_latency;
-    if (m_window < m_threshold || flight.segments < LinuxCubic::HYSTART_WINDOW || !isCrowded)
+    if (!m_window || m_window->IsSlowStart() || flight.segments < HyStart::LOW_WINDOW || !isCrowded)
     {
         m_flights.push_back(flight);
         return;
@@ -871,7 +862,7 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
             const Time sent = TimeStep(flight.first + wait);
             back = network.GetLatency(m_route.to, m_route.from, HEADERS, sent).GetTimeStep();
         }
-        flight.acked = flight.first + back + wait;
+        flight.acked = flight.first + (before ? 0 : flight.GetSpacing()) + back + wait;
         if (before)
         {
             before->acked = std::min(before->acked, flight.acked);
@@ -933,7 +924,7 @@ FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flig
     }
     else
     {
-        repaired += m_roundTrip * 2; // a probe (RFC 8985, section 7)
+        repaired += m_roundTrip.GetSmoothed() * 2; // a probe (RFC 8985, section 7)
     }
     const uint32_t size = flight.bytes / flight.segments;
     network.Count(m_route.from, m_route.to, int64_t{HEADERS + size} * passage.lost);
@@ -949,19 +940,8 @@ FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flig
         repaired += wait;
         wait = std::min(wait * 2, Seconds(LinuxTcpSocket::RTO_MAX).GetTimeStep());
     }
-    ShrinkWindow();
+    UseWindow().HandleLoss();
     return repaired;
-}
-
-void
-FlowChannel::ShrinkWindow()
-{
-    if (!m_cubic)
-    {
-        m_cubic = std::make_unique<CubicWindow>();
-    }
-    m_threshold = m_cubic->Shrink(m_window);
-    m_window = m_threshold;
 }
 
 FlowChannel::Steps
@@ -973,8 +953,8 @@ FlowChannel::GetReorderingWait(uint32_t later, Steps after) const
 FlowChannel::Steps
 FlowChannel::GetTimeout() const
 {
-    // Linux, tcp_set_rto, while round trips vary little.
-    return m_roundTrip + m_settings->minRto.GetTimeStep();
+    // After a step up of the delay, TCP's timeout follows at once (RFC 6298, section 2.3).
+    return std::max(m_roundTrip.GetSmoothed(), m_latency) + m_roundTrip.GetMargin();
 }
 
 void

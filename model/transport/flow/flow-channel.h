@@ -12,6 +12,7 @@
 #include "ns3/linux-cubic.h"
 #include "ns3/message-assembler.h"
 #include "ns3/message-channel.h"
+#include "ns3/round-trip-estimate.h"
 
 #include <cstdint>
 #include <deque>
@@ -24,6 +25,7 @@ namespace iotledger
 {
 
 class FlowNat;
+class FlowWindow;
 class SocketBacklog;
 class SocketWaits;
 enum class SocketObstacle : uint8_t;
@@ -111,6 +113,7 @@ class FlowChannel : public MessageChannel
     struct Flight
     {
         Steps sent;
+        Steps clocked; //!< when TCP, which waits for each acknowledgment, would have sent the last
         Steps first; //!< when the first of them arrives
         Steps last;  //!< and the last
         Steps left;  //!< when the last has left this node
@@ -119,6 +122,12 @@ class FlowChannel : public MessageChannel
         uint32_t bytes;
         uint32_t answers; //!< segments that only acknowledge them
         bool isOdd;       //!< the last of them waits for the next one to be acknowledged
+
+        /// @return the time from the arrival of one segment to that of the next.
+        Steps GetSpacing() const
+        {
+            return segments > 1 ? (last - first) / (segments - 1) : 0;
+        }
 
         bool operator<(const Flight& other) const
         {
@@ -181,16 +190,12 @@ class FlowChannel : public MessageChannel
     void RecordWaiting();          //!< tells SocketWaits which messages Push has left, and why
     SocketObstacle FindObstacle(); //!< of these messages
 
-    /// Lets the window grow because @p flight is acknowledged, unless it waits for the own link.
-    void GrowFor(const Flight& flight, Steps now);
-
-    /// Lets the window grow by segments acknowledged at @p at. @param used how much of it was under
-    /// way @param waiting segments that follow as soon as they may
-    void Grow(uint32_t acked, Steps at, uint32_t used, uint64_t waiting);
+    void GrowWindow(Steps now);                       //!< for the flights that are acknowledged
+    bool WaitsForOwnLink(const Flight& flight) const; //!< as in LinuxTcpSocket, at its first ACK
+    FlowWindow& UseWindow();                          //!< makes it if there is none
+    uint32_t GetWindow() const;                       //!< @return [segments] the congestion window
     std::vector<Flight>::iterator GetFirstFlight(); //!< that is not acknowledged
-    void TakeAcknowledged(Steps now); //!< forgets flights, and lets the window grow
-    void ShrinkWindow();             //!< shrinks the window after a loss
-    void RestartWindow(Steps now);   //!< shrinks a window that was not used for long
+    void TakeAcknowledged(Steps now);               //!< forgets flights, and lets the window grow
 
     /// Sends the next bytes of the stream. @param messages those that they complete
     /// @param sentOfFirst [B] of the first of them that were sent before
@@ -257,13 +262,10 @@ class FlowChannel : public MessageChannel
     uint64_t m_flyingBytes{0};            //!< [B] of all flights
     uint32_t m_firstFlight{0};            //!< those before it are acknowledged and count no more
     uint32_t m_flyingSegments{0};         //!< of all flights
-    uint32_t m_window{0};                 //!< congestion window [segments]
-    uint32_t m_threshold{UINT32_MAX};     //!< of slow start [segments]
-    std::unique_ptr<CubicWindow> m_cubic; //!< null: slow start has not ended yet
+    std::unique_ptr<FlowWindow> m_window; //!< null: at most half of the initial one was ever used
     Steps m_latency{0};                   //!< of a small packet to the peer and back
     Steps m_lead{0};                      //!< by which a peer in another partition gets all early
-    Steps m_roundTrip{0};                 //!< until a segment is acknowledged, smoothed
-    Steps m_lastSent{0};
+    RoundTripEstimate m_roundTrip;
     Steps m_interactiveUntil{0}; //!< of the peer: see LinuxTcpSocket::SetQuickAck
     Steps m_lastArrival{0}; //!< of what has been sent, at the peer
     Alarm m_push;

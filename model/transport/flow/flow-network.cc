@@ -253,6 +253,29 @@ FlowNetwork::SendInVain(const Route& route, const Train& train)
     return {arrival, arrival, GetNow(), train.packets, train.packets};
 }
 
+bool
+FlowNetwork::Enqueue(uint32_t link, const Train& train, int64_t ready, const Busy& served)
+{
+    Crowd& crowd = m_crowds[link];
+    if (crowd.end < ready)
+    {
+        crowd = {};
+    }
+    const Change* limit = HasChanged() ? FindLimit(link, ready) : nullptr;
+    const double ahead =
+        limit ? limit->CountBytes(ready, served.begin)
+              : static_cast<double>(served.begin - ready) / m_links[link].stepsPerByte;
+    const uint64_t meanSize = crowd.packets > 0 ? crowd.bytes / crowd.packets : train.largest;
+    if (ahead > static_cast<double>(meanSize * m_links[link].queue))
+    {
+        return false;
+    }
+    crowd = {std::max(crowd.end, served.end),
+             crowd.packets + train.packets,
+             crowd.bytes + train.total};
+    return true;
+}
+
 template <bool IS_PLAIN>
 FlowNetwork::Passage
 FlowNetwork::Follow(const Route& route, const Train& train)
@@ -301,16 +324,12 @@ FlowNetwork::Follow(const Route& route, const Train& train)
             start = link.FindStart(start, duration);
         }
         const int64_t wait = start - earliest;
-        if (link.queue != UNLIMITED && wait > 0)
+        if (link.queue != UNLIMITED && (wait > 0 || !isOne) &&
+            !Enqueue(place, train, ready, {start, start + duration}))
         {
-            const double waiting = limit ? limit->CountBytes(ready, start) / train.largest
-                                         : (start - ready) / (link.stepsPerByte * train.largest);
-            if (waiting > link.queue)
-            {
-                dropped = train.packets; // a train that finds a full queue is lost as a whole
-                ++m_totals[place].drops;
-                break;
-            }
+            dropped = train.packets; // a train that finds a full queue is lost as a whole
+            ++m_totals[place].drops;
+            break;
         }
         link.Reserve({start, start + duration}, now);
         m_totals[place].Add(start - queued);
@@ -562,6 +581,7 @@ FlowNetwork::AddLink(const LinkSpec& link, uint32_t queue)
 {
     m_links.push_back({GetStepsPerByte(link.rate), link.delay.GetTimeStep(), link.loss, queue});
     m_totals.emplace_back();
+    m_crowds.emplace_back();
     return static_cast<uint32_t>(m_links.size() - 1);
 }
 

@@ -232,12 +232,24 @@ class FlowNetwork : public Object
         double CountBytes(int64_t begin, int64_t end) const;
     };
 
+    /// What a port has sent since it was last idle, except for a single packet that began that.
+    struct Crowd
+    {
+        int64_t end{0};
+        uint64_t packets{0};
+        uint64_t bytes{0};
+    };
+
     static constexpr uint32_t UNLIMITED = UINT32_MAX;
 
     /// Follows a train through its links.
     /// @tparam IS_PLAIN it is one packet, and there is no radio, degradation or CauseObserver
     template <bool IS_PLAIN>
     Passage Follow(const Route& route, const Train& train);
+
+    /// Adds a train to the queue of a port, unless that is full. @return whether it had room
+    /// @param ready when it arrives @param served when the link is to send it
+    bool Enqueue(uint32_t link, const Train& train, int64_t ready, const Busy& served);
 
     Passage SendInVain(const Route& route, const Train& train); //!< as its way is down or cut
     void AcknowledgeAtRadios(uint32_t from, uint32_t to, const Time& wait); //!< see Count
@@ -268,6 +280,7 @@ class FlowNetwork : public Object
     std::unordered_map<uint32_t, Change> m_changes; //!< by place in m_links
 
     std::vector<QueueTotals> m_totals{QueueTotals()}; //!< likewise; a Link fills its cache line
+    std::vector<Crowd> m_crowds{Crowd()};             //!< likewise
 };
 
 } // namespace iotledger

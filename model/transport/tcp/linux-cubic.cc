@@ -53,7 +53,8 @@ CubicWindow::Grow(uint32_t window, uint32_t acked, Time roundTrip, Time at)
     {
         m_window = window; // its owner has changed it
     }
-    const double target = std::clamp(GetTarget(roundTrip, at), m_window, 1.5 * m_window);
+    const double least = m_hasLost ? m_window : 1.05 * m_window;
+    const double target = std::clamp(GetTarget(roundTrip, at), least, 1.5 * m_window);
     m_reno += ALPHA * acked / m_window;
     m_window = std::max(m_window + (target - m_window) / m_window * acked, m_reno);
     return static_cast<uint32_t>(m_window);
@@ -64,6 +65,7 @@ CubicWindow::Shrink(uint32_t window)
 {
     m_largest = window < m_largest ? window * (1 + BETA) / 2 : window; // section 4.7
     m_window = 0;
+    m_hasLost = true;
     return std::max(static_cast<uint32_t>(window * BETA), SMALLEST);
 }
 
@@ -108,13 +110,21 @@ LinuxCubic::IncreaseWindow(Ptr<TcpSocketState> state, uint32_t segmentsAcked)
 {
     const Time now = Simulator::Now();
     m_window.HandleAcknowledged(now);
-    if (state->m_cWnd < state->m_ssThresh)
+    if (state->m_cWnd < state->m_ssThresh && state->m_lastAckedSeq != m_acked)
     {
-        state->m_cWnd += segmentsAcked * state->m_segmentSize;
-        if (HasFilledPath(*state))
+        m_acked = state->m_lastAckedSeq;
+        const Time roundTrip = std::max(GetRttSample(*state), MilliSeconds(1)); // as stamps tell
+        m_shortest = std::min({m_shortest, roundTrip, std::max(state->m_minRtt, MilliSeconds(1))});
+        const HyStart::Ack ack{now, roundTrip, m_shortest, m_acked, state->m_highTxMark};
+        if (m_hyStart.EndsSlowStart(ack, state->GetCwndInSegments()))
         {
             state->m_ssThresh = state->m_cWnd.Get();
         }
+    }
+    if (state->m_cWnd < state->m_ssThresh)
+    {
+        const uint32_t grown = state->m_cWnd + segmentsAcked * state->m_segmentSize;
+        state->m_cWnd = std::min(grown, state->m_ssThresh.Get());
         return;
     }
     state->m_cWnd =
@@ -137,51 +147,25 @@ LinuxCubic::CwndEvent(Ptr<TcpSocketState> /* state */, TcpSocketState::TcpCAEven
     }
 }
 
+void
+LinuxCubic::CongestionStateSet(Ptr<TcpSocketState> /* state */, TcpSocketState::TcpCongState_t next)
+{
+    if (next == TcpSocketState::CA_LOSS) // Linux, cubictcp_state
+    {
+        m_hyStart = {};
+    }
+}
+
 Ptr<TcpCongestionOps>
 LinuxCubic::Fork()
 {
     return CopyObject<LinuxCubic>(this);
 }
 
-bool
-LinuxCubic::HasFilledPath(const TcpSocketState& state)
-{
-    const Time now = Simulator::Now();
-    const Time roundTrip = std::max(GetRttSample(state), MilliSeconds(1)); // as time stamps tell
-    m_shortest = std::min(m_shortest, roundTrip);
-    if (state.m_lastAckedSeq >= m_roundEnd)
-    {
-        m_roundEnd = state.m_highTxMark;
-        m_roundBegan = now;
-        m_trainEnd = now;
-        m_roundSamples = 0;
-        m_roundShortest = Time::Max();
-    }
-    if (state.GetCwndInSegments() < HYSTART_WINDOW)
-    {
-        return false;
-    }
-    if (now - m_trainEnd <= MilliSeconds(2)) // hystart_ack_delta_us
-    {
-        m_trainEnd = now;
-        if (now - m_roundBegan > m_shortest / 2)
-        {
-            return true;
-        }
-    }
-    m_roundShortest = std::min(m_roundShortest, roundTrip);
-    if (m_roundSamples < HYSTART_SAMPLES)
-    {
-        ++m_roundSamples;
-        return false;
-    }
-    return m_roundShortest > m_shortest + GetDelayThreshold(m_shortest);
-}
-
 Time
 LinuxCubic::GetDelayThreshold(Time shortest)
 {
-    return std::clamp(shortest / 8, MilliSeconds(4), MilliSeconds(16));
+    return HyStart::GetDelayThreshold(shortest);
 }
 
 } // namespace iotledger

@@ -8,6 +8,7 @@
 #define LINUX_CUBIC_H
 
 #include "ns3/nstime.h"
+#include "ns3/slow-start.h"
 #include "ns3/tcp-congestion-ops.h"
 
 namespace ns3
@@ -22,8 +23,9 @@ namespace iotledger
  * A window of 10 segments that has lost one shrinks to 7. With round trips of 10 ms it grows by
  * half a segment each, as Reno's would (section 4.3); with long ones it is back at 10 after 2 s,
  * first quickly, then slowly, and then grows ever faster (section 4.2).
+ * Before the first loss it grows by at least 5 % in each round trip.
  *
- * Source: RFC 9438; section 5.8 for pauses.
+ * Source: RFC 9438; section 5.8 for pauses. Linux, bictcp_update, for the 5 %.
  */
 class CubicWindow
 {
@@ -48,6 +50,7 @@ class CubicWindow
     double m_plateau{0}; //!< [s] from m_began until m_largest is reached: K
     Time m_began;        //!< start of congestion avoidance, moved on by each pause
     Time m_lastAcked;    //!< when segments were last acknowledged
+    bool m_hasLost{false};
 };
 
 /**
@@ -57,19 +60,17 @@ class CubicWindow
  * ns-3's TcpCubic (3.37) lacks the Reno-friendly region, to which all windows of a few segments
  * belong. After a pause it lets the window grow as if the sender had sent all the time.
  *
- * Slow start ends before it loses anything, when the queues on the way fill (HyStart).
+ * HyStart ends slow start.
  *
- * Source: RFC 9438; section 5.8 for pauses. Linux, tcp_cubic.c, for HyStart.
+ * Source: RFC 9438; section 5.8 for pauses.
  */
 class LinuxCubic : public TcpCongestionOps
 {
   public:
-    static constexpr uint32_t HYSTART_WINDOW = 16; //!< [segments] hystart_low_window
-    static constexpr uint32_t HYSTART_SAMPLES = 8; //!< of a round trip: HYSTART_MIN_SAMPLES
+    static constexpr uint32_t HYSTART_WINDOW = HyStart::LOW_WINDOW;
+    static constexpr uint32_t HYSTART_SAMPLES = HyStart::SAMPLES;
 
-    /// @return how much longer than the shortest round trip another one is on a path that is full
-    /// (HYSTART_DELAY_THRESH).
-    static Time GetDelayThreshold(Time shortest);
+    static Time GetDelayThreshold(Time shortest); //!< as HyStart has it
 
     static TypeId GetTypeId();
 
@@ -77,21 +78,14 @@ class LinuxCubic : public TcpCongestionOps
     void IncreaseWindow(Ptr<TcpSocketState> state, uint32_t segmentsAcked) override;
     uint32_t GetSsThresh(Ptr<const TcpSocketState> state, uint32_t bytesInFlight) override;
     void CwndEvent(Ptr<TcpSocketState> state, TcpSocketState::TcpCAEvent_t event) override;
+    void CongestionStateSet(Ptr<TcpSocketState> state,
+                            TcpSocketState::TcpCongState_t next) override;
     Ptr<TcpCongestionOps> Fork() override;
 
   private:
-    /// @return whether round trips or trains of acknowledgements have become so long that the path
-    /// is full (Linux, hystart_update).
-    bool HasFilledPath(const TcpSocketState& state);
-
     CubicWindow m_window;
-
-    // Of HyStart. A round ends when what was sent at its begin is acknowledged.
-    SequenceNumber32 m_roundEnd;
-    Time m_roundBegan;
-    Time m_trainEnd;              //!< last of the acknowledgements that follow each other closely
-    Time m_roundShortest;         //!< round trip of the first ones
-    uint32_t m_roundSamples{0};   //!< how many of them are known
+    HyStart m_hyStart;
+    SequenceNumber32 m_acked;     //!< as far as HyStart knows
     Time m_shortest{Time::Max()}; //!< round trip of the connection
 };
 

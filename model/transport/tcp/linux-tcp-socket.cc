@@ -7,7 +7,6 @@
 #include "linux-tcp-socket.h"
 
 #include "ns3/cause-observer.h"
-#include "ns3/socket-waits.h"
 #include "ns3/cell-station.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/network-cuts.h"
@@ -15,8 +14,9 @@
 #include "ns3/ns3-compatibility.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/queue.h"
-#include "ns3/rtt-estimator.h"
+#include "ns3/round-trip-estimate.h"
 #include "ns3/simulator.h"
+#include "ns3/socket-waits.h"
 #include "ns3/tcp-congestion-ops.h"
 #include "ns3/tcp-option-sack.h"
 #include "ns3/tcp-option-ts.h"
@@ -90,6 +90,15 @@ Time
 LinuxTcpSocket::GetSynTimeout(uint32_t before)
 {
     return Seconds(before > LINEAR_SYNS ? uint64_t{1} << (before - LINEAR_SYNS) : 1);
+}
+
+void
+LinuxTcpSocket::UseLinuxEstimator()
+{
+    if (m_rtt->GetInstanceTypeId() == RttMeanDeviation::GetTypeId())
+    {
+        SetRtt(CreateObject<LinuxRttEstimator>(m_minRto));
+    }
 }
 
 void
@@ -271,6 +280,7 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
         }
         m_lastBegin = seq;
         m_sentEnds.push_back(seq + sent);
+        NoteWindowUse();
         AwaitProbe();
     }
     else if (seq == m_txBuffer->HeadSequence())
@@ -504,8 +514,8 @@ void
 LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
 {
     const uint32_t window = m_tcb->m_cWnd;
-    const uint32_t used = CountInFlight(BytesInFlight()) * m_tcb->m_segmentSize;
-    const bool isSlowStart = window < m_tcb->m_ssThresh;
+    const bool mayGrow = m_use.MayGrow(m_tcb->GetCwndInSegments(), window < m_tcb->m_ssThresh) &&
+                         !WaitsForOwnLink(static_cast<uint32_t>(m_sentEnds.size()));
     const bool isRecovering = m_tcb->m_congState == TcpSocketState::CA_RECOVERY;
     const auto head = m_txBuffer->HeadSequence();
     const uint32_t rest = m_bytesAckedNotProcessed;
@@ -523,8 +533,7 @@ LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
     }
     if (m_tcb->m_congState == TcpSocketState::CA_OPEN)
     {
-        if ((isSlowStart ? used * 2 > window : used >= window) &&
-            !WaitsForOwnLink(used / m_tcb->m_segmentSize))
+        if (mayGrow)
         {
             // ns-3 has counted bytes, so small segments count only as parts of a full one.
             const uint32_t acked = m_txBuffer->HeadSequence() - head;
@@ -533,6 +542,10 @@ LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
             if (segments > counted)
             {
                 m_congestionControl->IncreaseWindow(m_tcb, segments - counted);
+                if (GetUnsent() > 0 && (m_endPoint || m_endPoint6))
+                {
+                    SendPendingData(m_connected);
+                }
             }
         }
         else
@@ -678,22 +691,24 @@ LinuxTcpSocket::WaitsForOwnLink(uint32_t segments) const
 }
 
 void
+LinuxTcpSocket::NoteWindowUse()
+{
+    const auto head = m_txBuffer->HeadSequence();
+    const auto end = m_tcb->m_highTxMark.Get();
+    m_use.HandleSent(head, end, CountSegments(head, end), m_tcb->GetCwndInSegments());
+}
+
+void
 LinuxTcpSocket::RestartWindow()
 {
-    // Linux, tcp_cwnd_restart: the window halves for every time-out that has passed, but stays at
-    // least the initial one.
-    const uint32_t least = std::min(GetInitialCwnd() * m_tcb->m_segmentSize, m_tcb->m_cWnd.Get());
-    uint32_t window = m_tcb->m_cWnd;
-    Time idle = GetNow() - m_lastSent - m_rto;
-    if (idle.IsStrictlyPositive())
+    const uint32_t window = m_tcb->GetCwndInSegments();
+    const uint32_t rest =
+        WindowUse::Restart(window, GetInitialCwnd(), GetNow() - m_lastSent, m_rto);
+    if (rest < window)
     {
-        m_tcb->m_ssThresh = std::max(m_tcb->m_ssThresh.Get(), window / 4 * 3);
+        m_tcb->m_ssThresh = std::max(m_tcb->m_ssThresh.Get(), window * 3 / 4 * GetSegSize());
+        m_tcb->m_cWnd = rest * GetSegSize();
     }
-    for (; idle.IsStrictlyPositive() && window > least; idle -= m_rto)
-    {
-        window /= 2;
-    }
-    m_tcb->m_cWnd = std::max(window, least);
     m_lastSent = GetNow(); // several messages of this instant end one pause
 }
 

@@ -7,6 +7,7 @@
 #ifndef LINUX_TCP_SOCKET_H
 #define LINUX_TCP_SOCKET_H
 
+#include "ns3/slow-start.h"
 #include "ns3/tcp-socket-base.h"
 
 #include <algorithm>
@@ -61,6 +62,10 @@ class LinuxTcpSocket : public TcpSocketBase
     /// @return [B] that a send buffer has room for if no program sets its size.
     /// @param window congestion window [segments]
     static uint32_t GetTunedSendBuffer(uint32_t window, uint32_t segmentSize);
+
+    /// Estimates round trips as Linux does, unless the user has chosen an estimator other than
+    /// ns-3's default. Call it when MinRto is set.
+    void UseLinuxEstimator();
 
     void TuneSendBuffer(); //!< has the send buffer grow with the congestion window
 
@@ -187,6 +192,7 @@ class LinuxTcpSocket : public TcpSocketBase
     /// window does not hold it up then (Linux, tcp_small_queue_check, tcp_is_cwnd_limited).
     bool WaitsForOwnLink(uint32_t segments) const;
 
+    void NoteWindowUse();  //!< after a new segment
     void RestartWindow();  //!< shrinks a congestion window that was not used for long
     bool MayProbe() const; //!< whether a probe can find out that the last segments are lost
     void AwaitProbe();     //!< sets the time of the next probe
@@ -201,6 +207,7 @@ class LinuxTcpSocket : public TcpSocketBase
     SequenceNumber32 m_lastBegin;       //!< of the last segment with new data
     SequenceNumber32 m_probedUpTo;      //!< what had been sent at the last probe
     uint32_t m_probeStamp{0};           //!< time stamp of the last probe [ms]
+    WindowUse m_use;
     Time m_probeAt;
     EventId m_probe;
     TcpHeader m_waitingAck;      //!< tells of later segments

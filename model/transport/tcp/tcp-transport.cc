@@ -300,6 +300,7 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
     socket->OverrideDefault("MinRto", TimeValue(m_minRto));
     // Linux adds at least the shortest time-out to the round trip (tcp_rtt_estimator).
     socket->OverrideDefault("ClockGranularity", TimeValue(m_minRto));
+    socket->UseLinuxEstimator();
     socket->OverrideDefault("DelAckTimeout", TimeValue(m_delAckTimeout));
     socket->SetQuickAck(m_quickAck);
     socket->OverrideDefault("InitialCwnd", UintegerValue(m_initialCwnd));
