@@ -654,6 +654,19 @@ ForgetIdleBrokerCosts(ScenarioValue& scenario, std::vector<Diagnostic>& warnings
     }
 }
 
+/// Names the release of mosquitto in a scenario that was stored before mqtt.mosquitto existed. Such
+/// a scenario also lacks mqtt.sendMaximum, which all later releases store.
+void
+NameFormerMosquitto(ScenarioValue& scenario)
+{
+    const std::string key = "mqtt.mosquitto";
+    if (scenario.FindPath("mqtt.maxInflightMessages") && !scenario.FindPath(key) &&
+        !scenario.FindPath("mqtt.sendMaximum") && ListsReleasedDefaults(scenario))
+    {
+        scenario.PutPath(key, ScenarioValue::MakeScalar(GetReleasedDefaults(key).front()));
+    }
+}
+
 } // namespace
 
 const std::vector<std::string>&
@@ -678,6 +691,7 @@ ForgetReleasedDefaults(ScenarioValue& scenario)
                                                "none is deprecated, and now means mosquitto"));
     }
     ForgetIdleBrokerCosts(scenario, warnings);
+    NameFormerMosquitto(scenario);
     return warnings;
 }
 

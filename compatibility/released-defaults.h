@@ -28,7 +28,8 @@ const std::vector<std::string>& GetReleasedDefaults(const std::string& key);
  * stays, right or wrong.
  *
  * It also takes out the broker's costs that releases up to 1.0.0-3 stored next to the profile
- * mosquitto. They had no effect then, and would change the profile today.
+ * mosquitto. They had no effect then, and would change the profile today. A stored scenario that is
+ * older than the key mqtt.mosquitto gets the release that its broker followed.
  * @return a warning for each value that changed
  */
 std::vector<Diagnostic> ForgetReleasedDefaults(ScenarioValue& scenario);

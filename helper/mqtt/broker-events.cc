@@ -7,6 +7,8 @@
 #include "broker-events.h"
 
 #include "ns3/cause-code.h"
+#include "ns3/mqtt-rate-limits.h"
+#include "ns3/pointer.h"
 #include "ns3/trace-handlers.h"
 
 #include <iterator>
@@ -38,6 +40,7 @@ BlameClient(const std::string& clientId, const std::string& reason)
 
 BrokerEvents::BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string node)
     : m_events(events),
+      m_broker(broker),
       m_node(std::move(node))
 {
     broker->TraceConnectWithoutContext("Malformed", MakeSink(&BrokerEvents::HandleMalformed, this));
@@ -157,8 +160,35 @@ BrokerEvents::HandleDropped(const std::string& clientId, const MqttPublish& publ
 }
 
 void
+BrokerEvents::RecordWindow()
+{
+    PointerValue attribute;
+    m_broker->GetAttribute("RateLimits", attribute);
+    if (const auto limits = attribute.Get<MqttRateLimits>(); limits && limits->inFlight > 0)
+    {
+        return; // the window is a service's quota, whatever the release
+    }
+    const auto totals = m_broker->GetTotals();
+    if (totals.heldBack > 0)
+    {
+        m_events.Add(m_node,
+                     "window-full",
+                     std::to_string(totals.heldBack) + " held back",
+                     EventFields().Count(totals.heldBack));
+    }
+    if (totals.beyondWindow > 0)
+    {
+        m_events.Add(m_node,
+                     "window-exceeded",
+                     std::to_string(totals.beyondWindow) + " sent beyond the limit",
+                     EventFields().Count(totals.beyondWindow));
+    }
+}
+
+void
 BrokerEvents::Finish()
 {
+    RecordWindow();
     if (m_overflows > 0)
     {
         m_events.Add(m_node,

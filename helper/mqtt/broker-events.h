@@ -43,7 +43,7 @@ class BrokerEvents
     /// Also reports the messages for which the queue of the bridge to @p remote has no room.
     void Watch(Ptr<MqttBridge> bridge, const std::string& remote);
 
-    void Finish(); //!< writes the rows for all other messages, and for overflows
+    void Finish(); //!< writes the rows for all other messages, overflows and the window
 
   private:
     void HandleMalformed(const std::string& clientId, const std::string& reason);
@@ -57,7 +57,10 @@ class BrokerEvents
                           uint64_t count);
     void HandleDropped(const std::string& clientId, const MqttPublish& publish);
 
+    void RecordWindow();
+
     EventLog& m_events;
+    Ptr<MqttBroker> m_broker;
     std::string m_node;
     std::map<std::string, uint64_t> m_dropped; //!< messages, by client
     uint64_t m_overflows{0};                   //!< segments that the backlog has dropped

@@ -113,6 +113,10 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name, bool take
     }
     broker.SetAttribute("Options", PointerValue(options));
     broker.SetAttribute("ReceiveMaximum", UintegerValue(GetReceiveMaximum(m_point)));
+    if (m_point.FindText("mqtt.brokerNoDelay") == "true")
+    {
+        broker.SetAttribute("NoDelay", BooleanValue(true));
+    }
     broker.SetAttribute("AllowAnonymous", BooleanValue(accounts.AllowsAnonymous()));
     if (const auto access = accounts.GetAccessControl())
     {

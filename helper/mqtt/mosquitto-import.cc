@@ -53,7 +53,9 @@ MosquittoImport::FindWritten(const std::string& key) const
 bool
 MosquittoImport::IsBefore(const std::string& release) const
 {
-    return FindWritten("mqtt.mosquitto") < release; // they sort as texts; the default is the first
+    const std::string key = "mqtt.mosquitto";
+    const auto written = FindWritten(key);
+    return (written.empty() ? ScenarioSchema::Get(key).GetDefault() : written) < release; // as texts
 }
 
 bool

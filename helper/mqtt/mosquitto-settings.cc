@@ -43,13 +43,19 @@ ImportLimits(const MosquittoSection& broker, MosquittoImport& import)
         {"per_listener_settings", "mqtt.perListenerSettings"},
         {"queue_qos0_messages", "mqtt.queueQos0Messages"},
         {"retain_available", "mqtt.retainAvailable"},
-        {"set_tcp_nodelay", "mqtt.noDelay", "false"},
         {"sys_interval", "mqtt.sysInterval", "10s"},
         {"upgrade_outgoing_qos", "mqtt.upgradeOutgoingQos"},
     };
     for (const auto& mapping : mappings)
     {
         import.Put(mapping, broker.Find(mapping.option));
+    }
+    // The clients keep libmosquitto's default. The scenario's own mqtt.noDelay is for both ends.
+    import.Put("mqtt.noDelay", "false", import.GetOrigin());
+    if (const auto* option = broker.FindTrue("set_tcp_nodelay");
+        option && !import.IsWritten("mqtt.noDelay"))
+    {
+        import.Put("mqtt.brokerNoDelay", "true", *option);
     }
     if (const auto* window = broker.Find("max_inflight_messages");
         window && window->GetNumber() == UINT16_MAX)

@@ -81,7 +81,7 @@ DescribeMqtt()
             .RelievedBy(Relief::DOUBLING),
         Attribute("mqtt.maxQueuedBytes", "MqttBroker", "MaxQueuedBytes").InBytes()
             .OnlyWith({acknowledged}).RelievedBy(Relief::DOUBLING),
-        Own("mqtt.mosquitto", Form::CHOICE, "2.0.11",
+        Own("mqtt.mosquitto", Form::CHOICE, "2.0.22",
             "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
             "makes the broker send a batch of up to mqtt.maxInflightMessages queued messages, even "
             "if others are still in flight (unless the client has sent a Receive Maximum). Before "
@@ -236,6 +236,10 @@ DescribeMqtt()
             .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}),
         Attribute("mqtt.noDelay", "MqttClient", "NoDelay") // and the broker's
             .RelievedByChange("false", "true"),
+        Own("mqtt.brokerNoDelay", Form::FLAG, "false",
+            "Whether the configured brokers set TCP_NODELAY on the sockets that they accept, even "
+            "if mqtt.noDelay is false (mosquitto's set_tcp_nodelay). The sockets of clients and "
+            "bridges do not change.").Optional(),
         Own("mqtt.webSocket", Form::FLAG, "false",
             "Whether simulated MQTT clients and bridges connect through WebSocket (RFC 6455): ws "
             "over TCP, or wss if network.transport is tls. The HTTP upgrade adds one round trip to "
@@ -291,6 +295,14 @@ DescribeMqtt()
             "The broker's listen backlog was full during the run, so TCP segments of connecting "
             "clients were dropped. The event is written at the end of the run.", {
             {"count", "Number of segments dropped."}}},
+        {"window-full",
+            "The broker's in-flight limit (mqtt.maxInflightMessages) held messages back from "
+            "connected clients or bridges. The event is written at the end of the run.", {
+            {"count", "Number of messages. One that still waits at a reconnect counts again."}}},
+        {"window-exceeded",
+            "The broker sent messages beyond its in-flight limit, as mosquitto does before 2.0.13 "
+            "(mqtt.mosquitto). The event is written at the end of the run.", {
+            {"count", "Number of messages."}}},
     };
     // clang-format on
     const auto ofBridges = DescribeBridgeKeys();

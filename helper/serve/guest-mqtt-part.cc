@@ -181,7 +181,9 @@ class GuestMqttPart : public SimulationPart
     void Divert(const MqttNetwork::Broker& broker)
     {
         const auto adapt = [this, name = broker.environment.name](Ptr<MessageChannel> channel) {
-            channel->SetNoDelay(m_network.scenario.GetFlag("mqtt.noDelay"));
+            const auto& scenario = m_network.scenario;
+            channel->SetNoDelay(scenario.GetFlag("mqtt.noDelay") ||
+                                scenario.FindText("mqtt.brokerNoDelay") == "true");
             m_serve.GetRelay().Add(0, {"mqtt", name, "real"}, channel);
             return Ptr<MessageChannel>();
         };

@@ -32,6 +32,7 @@ struct MosquittoRelease
         COUNTS_CONNECTIONS = 12,    //!< lib/net_mosq.c: a closed one is subtracted only once
         FORGETS_LISTENER = 12,      //!< lib/net_mosq.c: a session without a connection has none
         STRIPS_MOUNT_POINT = 12,    //!< lib/send_publish.c
+        CHECKS_REASON_CODES = 12,   //!< lib/handle_pubackcomp.c and lib/handle_pubrec.c
         KEEPS_WINDOW = 13,          //!< src/database.c, db__message_delete_outgoing
         SHARES_NO_RETAINED = 13,    //!< src/retain.c, retain__queue
         KEEPS_BRIDGE_WINDOW = 14,   //!< src/handle_connack.c
@@ -40,14 +41,15 @@ struct MosquittoRelease
         SAVES_LOCAL_SESSION = 15,   //!< src/persist_write.c: by local_cleansession
         EXPIRES_RESTORED = 15,      //!< src/persist_read.c: sessions from disk expire
         ALLOWS_ANY_KEEP_ALIVE = 16, //!< src/conf.c: max_keepalive is 0, not 65535
-        DROPS_ABOVE_QUOTA = 16,     //!< src/handle_publish.c, for CVE-2023-28366
+        DROPS_ABOVE_QUOTA = 16,     //!< src/handle_publish.c and lib/packet_mosq.c, CVE-2023-28366
+        PRUNES_RETAINED = 16,       //!< src/retain.c, retain__clean_empty_hierarchy
         ENDS_SILENCE_IN_TIME = 21,  //!< src/keepalive.c, keepalive__check
         ENDS_IDLE_BRIDGES = 22,     //!< lib/util_mosq.c
         ALLOWS_ENDLESS_QUEUE = 22,  //!< src/handle_publish.c: max_queued_messages 0
         NEWEST = 22,
     };
 
-    uint8_t number{OLDEST};
+    uint8_t number{NEWEST};
     bool deviates{false}; //!< from the standard and from its own manual, where mosquitto does
 
     /// @param version such as 2.0.11 @return nothing if it is not from OLDEST to NEWEST

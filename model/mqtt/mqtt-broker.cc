@@ -153,8 +153,8 @@ MqttBroker::GetTypeId()
                           "where they differ. Before 2.0.13 each acknowledgement lets up to "
                           "MaxInflightMessages more go, however many are in flight, and these "
                           "count as queued, too; before 2.0.21 silent clients are looked for each "
-                          "6 s. Default: Debian 12's, with which this broker is compared.",
-                          StringValue("2.0.11"),
+                          "6 s.",
+                          StringValue("2.0.22"),
                           MakeStringAccessor(&MqttBroker::m_mosquitto),
                           MakeStringChecker())
             .AddAttribute("Deviations",
@@ -320,7 +320,8 @@ MqttBroker::MqttBroker()
     : m_sessions({[this](const MqttSession& session, MqttPublish will) {
                       if (MayWrite(session, will.topic))
                       {
-                          m_dispatcher.PublishFor(session, MakeMessage(std::move(will), &session));
+                          const auto* testator = session.id != NO_MQTT_SLOT ? &session : nullptr;
+                          m_dispatcher.PublishFor(session, MakeMessage(std::move(will), testator));
                       }
                   },
                   [this](MqttSession& session) { m_dispatcher.End(session); },
@@ -875,6 +876,10 @@ MqttBroker::Read(const Inbound& inbound)
 void
 MqttBroker::Transmit(MqttConnection& to, const MqttPacket& packet)
 {
+    if (to.IsCongested(m_limits))
+    {
+        return;
+    }
     const SharedBytes bytes = MqttCodec::Encode(packet, to.reader.GetVersion());
     if (bytes.GetSize() <= to.maxPacketSize || to.bridge)
     {
@@ -940,6 +945,11 @@ MqttBroker::TakeOver(const MqttConnect& connect)
     {
         m_uncounted += session->connection ? 1 : 2; // as in End; it also closes the old socket
     }
+    else if (session && !session->connection && session->hasListener && m_deviates &&
+             m_limits.release.Has(MosquittoRelease::FORGETS_LISTENER))
+    {
+        ++m_uncounted; // src/persist_read.c gives a session its listener without counting it
+    }
     if (session && session->connection)
     {
         session->isResumed = !connect.cleanStart;
@@ -971,7 +981,7 @@ MqttBroker::Resume(MqttConnection& connection)
     {
         Transmit(connection, MqttPubrel{packetId});
     }
-    m_dispatcher.SendNext(connection);
+    m_dispatcher.SendBacklog(connection);
 }
 
 bool
@@ -1092,6 +1102,17 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
             Transmit(from, MqttConnack{false, reason, {}});
         }
         End(from, MqttSessionEnd::REFUSED);
+        if (m_deviates && FindMqttRestriction(connect, m_limits, PeekPointer(m_access)) ==
+                              MqttRestriction::KEEP_ALIVE)
+        {
+            // src/handle_connect.c checks the keep-alive only after it has stored the will.
+            MqttSession refused;
+            refused.id = NO_MQTT_SLOT;
+            refused.clientId = connect.clientId;
+            refused.userName = connect.userName.value_or("");
+            refused.will = std::move(connect.will);
+            m_sessions.PublishWill(refused);
+        }
         return;
     }
     from.reader.Open(static_cast<MqttVersion>(connect.protocolLevel));

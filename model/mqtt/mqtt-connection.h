@@ -86,6 +86,14 @@ struct MqttConnection
     {
         return reader.GetVersion() == MqttVersion::V5_0;
     }
+
+    /// @return whether mosquitto discards any further packet, because max_queued_messages wait
+    /// behind the one that it is writing (lib/packet_mosq.c, packet__queue).
+    bool IsCongested(const MqttServerLimits& limits)
+    {
+        return limits.release.DropsAboveQuota() && limits.outbox.queued != 0 &&
+               unsent.Count(*channel) > limits.outbox.queued;
+    }
 };
 
 } // namespace iotledger

@@ -131,6 +131,8 @@ MqttDeliveryQueue::AddWaiting(const MqttConnection& to)
         {
             const int64_t since = std::max(next->offered, to.accepted);
             GetWindowTotals(*to.session).Add(DirectSimulator::GetSteps() - since);
+            const bool isKept = m_sessions.GetLimits().outbox.keepsWindow;
+            m_totals.beyondWindow += !isKept && to.session->outbox.ExceedsWindow() ? 1 : 0;
         }
         Add(to.session->id, std::move(*next));
     }
@@ -241,6 +243,15 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
         }
         return false;
     }
+    if (connection->IsCongested(m_sessions.GetLimits()))
+    {
+        if (recipient.qos == 0) // any other stays in flight, and the next connection repeats it
+        {
+            MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
+            Drop(*session, *fanOut.message);
+        }
+        return false;
+    }
     m_receiver = recipient.session;
     m_connection = connection->id;
     if (Encode(fanOut, recipient, *connection))
@@ -322,6 +333,7 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
     if (session.outbox.GetQueueLength() > queued)
     {
         m_sessions.NoteChange();
+        m_totals.heldBack += connection ? 1 : 0;
     }
     else if (verdict == Verdict::SEND && delivery.qos > 0)
     {

@@ -46,6 +46,8 @@ struct MqttBrokerTotals
     QueueTotals fanOut; //!< deliveries, behind other deliveries
     QueueTotals outbox; //!< deliveries of QoS 1 and 2, for the window of a connected client
     QueueTotals offline; //!< deliveries to a session without a connection, until it has one
+    uint64_t heldBack{0};     //!< deliveries that found the window of a connected receiver full
+    uint64_t beyondWindow{0}; //!< deliveries that were sent although it was full
 };
 
 /**

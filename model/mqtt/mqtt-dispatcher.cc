@@ -189,6 +189,13 @@ MqttDispatcher::SendNext(const MqttConnection& to)
 }
 
 void
+MqttDispatcher::SendBacklog(const MqttConnection& to)
+{
+    SendNext(to);
+    m_loops[to.loop]->GetDeliveries().GetTotals().heldBack += to.session->outbox.GetQueueLength();
+}
+
+void
 MqttDispatcher::Leave(MqttSession& session)
 {
     HandOver(session, session.id.slot);
@@ -334,6 +341,8 @@ MqttDispatcher::GetTotals() const
         sums.fanOut += totals.fanOut;
         sums.outbox += totals.outbox;
         sums.offline += totals.offline;
+        sums.heldBack += totals.heldBack;
+        sums.beyondWindow += totals.beyondWindow;
     }
     return sums;
 }

@@ -89,9 +89,13 @@ MqttIntake::Admit(MqttConnection& from, MqttPublish& publish, const Inbound& inb
     {
         m_broker.m_restrictedTrace(from.clientId, *restriction, publish.topic);
         const bool isForSize = restriction == MqttRestriction::PAYLOAD_SIZE;
+        // mosquitto's own code is not allowed here (3.4.2.1), so the remote broker disconnects.
+        const auto& release = m_broker.m_limits.release;
+        const bool breaksBridge = isForSize && from.bridge && release.deviates &&
+                                  release.Has(MosquittoRelease::CHECKS_REASON_CODES);
         Refuse(from,
                publish,
-               GetMqttReasonCode(*restriction),
+               breaksBridge ? MqttReasonCode::PACKET_TOO_LARGE : GetMqttReasonCode(*restriction),
                isForSize ? Step::OVER_SIZE_LIMIT : Step::OVER_WINDOW);
         return false;
     }

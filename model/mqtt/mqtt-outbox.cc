@@ -287,6 +287,12 @@ MqttOutbox::IsInFlight(uint16_t packetId) const
         [&](const InFlight& message) { return message.delivery.packetId == packetId; });
 }
 
+bool
+MqttOutbox::ExceedsWindow() const
+{
+    return GetInFlight() > GetWindow();
+}
+
 void
 MqttOutbox::Discard(uint16_t packetId)
 {
@@ -468,7 +474,8 @@ MqttOutbox::MayFly(uint8_t qos, std::size_t unsent, uint64_t queuedBytes) const
     {
         return HasQuota() && (m_limits.inFlightBytes == 0 || bytes < m_limits.inFlightBytes);
     }
-    const bool fitsCount = m_limits.queued == 0 || unsent < m_limits.queued;
+    const std::size_t writing = m_limits.deviates ? 1 : 0; // mosquitto does not count that packet
+    const bool fitsCount = m_limits.queued == 0 || unsent < m_limits.queued + writing;
     if (!m_limits.deviates)
     {
         return fitsCount;

@@ -112,6 +112,7 @@ class MqttOutbox
     bool HandlePubcomp(uint16_t packetId);
 
     bool IsInFlight(uint16_t packetId) const;
+    bool ExceedsWindow() const; //!< @return whether more are in flight than the limit allows
     void Discard(uint16_t packetId); //!< forgets a message that cannot be sent
     void Expire(uint16_t packetId);  //!< does the same for an expired one
 

@@ -94,9 +94,26 @@ MqttRetainedStore::NoteLevels(const std::string& topic)
     {
         if (end == topic.size() || topic[end] == '/')
         {
-            ranks.push_back(static_cast<uint32_t>(m_ranks.size()));
+            ranks.push_back(m_levels++);
             ranks = m_ranks.try_emplace(topic.substr(0, end), ranks).first->second;
         }
+    }
+}
+
+void
+MqttRetainedStore::PruneLevels(std::string_view topic)
+{
+    for (auto end = topic.size(); end != std::string_view::npos; end = topic.rfind('/'))
+    {
+        topic = topic.substr(0, end);
+        const std::string prefix = std::string(topic) + '/';
+        const auto below = m_ranks.lower_bound(prefix);
+        if (m_topics.count(topic) > 0 ||
+            (below != m_ranks.end() && below->first.compare(0, prefix.size(), prefix) == 0))
+        {
+            return;
+        }
+        m_ranks.erase(std::string(topic));
     }
 }
 

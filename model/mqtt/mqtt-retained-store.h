@@ -47,6 +47,9 @@ class MqttRetainedStore
     /// Remembers when each level of @p topic first came, for SortAsMosquitto.
     void NoteLevels(const std::string& topic);
 
+    /// Forgets those levels of @p topic that have neither a message nor a level below them.
+    void PruneLevels(std::string_view topic);
+
     /// Sorts @p messages as mosquitto's tree has them (src/retain.c, retain__search): older levels
     /// first, but "a" last if the @p filter is "a/#". Without NoteLevels it does nothing.
     void SortAsMosquitto(std::vector<MqttMessagePtr>& messages, std::string_view filter) const;
@@ -60,6 +63,7 @@ class MqttRetainedStore
     Topics m_topics;
     /// By the beginning of a topic, the ages of its levels: 0 is the oldest of all.
     std::map<std::string, std::vector<uint32_t>, std::less<>> m_ranks;
+    uint32_t m_levels{0}; //!< that have been noted
     std::set<std::pair<Time, std::string_view>> m_expiries; //!< of messages that expire, by topic
     uint64_t m_bytes{0};                                    //!< [B] of payloads in m_topics
 };

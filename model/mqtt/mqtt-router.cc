@@ -202,11 +202,16 @@ MqttRouter::Clear()
 void
 MqttRouter::Retain(const MqttMessagePtr& message)
 {
-    if (m_sessions.GetLimits().release.deviates)
+    const auto& release = m_sessions.GetLimits().release;
+    if (release.deviates)
     {
         m_retained.NoteLevels(message->publish.topic);
     }
     m_retained.Put(message);
+    if (release.deviates && release.Has(MosquittoRelease::PRUNES_RETAINED))
+    {
+        m_retained.PruneLevels(message->publish.topic);
+    }
 }
 
 uint8_t

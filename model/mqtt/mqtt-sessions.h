@@ -126,6 +126,7 @@ class MqttSessions
     MqttSession* GetAt(uint32_t slot) const;                    //!< null: no session
     MqttSession* FindClient(const std::string& clientId) const; //!< null: none
 
+    void PublishWill(MqttSession& session); //!< now, if it has one
     void PublishWills(); //!< of all sessions, now: also of connected clients, and delayed ones
     void CancelEvents(); //!< cancels the timers of wills and of expiry
     void Clear();
@@ -143,7 +144,6 @@ class MqttSessions
   private:
     MqttSession& Add(const std::string& clientId);
     std::string MakeUpClientId();
-    void PublishWill(MqttSession& session);
     void End(MqttSession& session);
 
     const std::vector<MqttSlotId>& GetReceivers() const; //!< @return those of NoteReceiver

@@ -142,8 +142,8 @@ def test_the_simulated_broker_agrees_with_the_recorded_one(tmp_path, capfd):
     assert (shipped["cpu"], shipped["memory"]) == (fitted["cpu"], fitted["memory"])
     assert shipped["measured"]["error"]["median"] == round(errors.abs().median() / 100, 3)
     speeds = [
-        throughput / broker_simulation.simulate(workload, "mosquitto")
-        for _, workload, throughput in broker.OTHER_SERVERS
+        throughput / broker_simulation.simulate(workload, "mosquitto", server)
+        for server, workload, throughput in broker.OTHER_SERVERS
     ]
     assert shipped["measured"]["otherServers"] == pytest.approx([min(speeds), max(speeds)], 0.02)
 

@@ -166,7 +166,9 @@ def test_a_throughput_with_timeouts_is_not_scaled_to_other_servers():
 )
 def test_a_verification_takes_as_long_as_over_a_real_delay(devices, settings, real):
     """The times [ms] of mosquitto 2.0.11, with IP packets that were delayed by 5 ms."""
-    row = verify(devices, {"hosts.device.profile": "raspberry-pi-4", **settings})
+    recorded = {"hosts.device.profile": "raspberry-pi-4", "mqtt.mosquitto": "2.0.11"}
+
+    row = verify(devices, {**recorded, **settings})
 
     assert 1000 * row["latency_s"] == pytest.approx(real, rel=0.1)
 
@@ -174,8 +176,10 @@ def test_a_verification_takes_as_long_as_over_a_real_delay(devices, settings, re
 @pytest.mark.long
 def test_at_qos_1_the_brokers_queue_drops_the_answers_of_over_1020_devices():
     """A real mosquitto 2.0.11 delivered all of 1,000 answers, and 1,020 to 1,028 of 1,100."""
-    assert verify(1000, {"mqtt.qos": 1})["outcome"] == "ok"
-    assert 1020 <= verify(1100, {"mqtt.qos": 1})["replies"] <= 1028
+    recorded = {"mqtt.qos": 1, "mqtt.mosquitto": "2.0.11"}
+
+    assert verify(1000, recorded)["outcome"] == "ok"
+    assert 1020 <= verify(1100, recorded)["replies"] <= 1028
 
 
 def test_the_manifest_names_the_profile():

@@ -59,7 +59,9 @@ PLANTED = {
 }
 
 
-@pytest.mark.parametrize("case, real", RECORDED, ids=[str(case.seed) for case, _ in RECORDED])
+@pytest.mark.parametrize(
+    "case, real", RECORDED, ids=[f"{case.seed}-{case.release}" for case, _ in RECORDED]
+)
 def test_the_simulator_gives_the_recorded_outcome(case: Case, real: Outcome) -> None:
     trial = judge(case, RealRun(real), simulate(case))
 
@@ -116,7 +118,7 @@ def test_a_replay_prints_and_saves_a_difference(
 
     assert command.main(["--replay", str(path), "1", "--out", str(tmp_path)]) == 1
     assert "+ sub1: resumed; a q1 m2..m3" in capsys.readouterr().out
-    assert (tmp_path / "1-replayed" / "simulated.txt").read_text() == QUEUE_TEXT
+    assert (tmp_path / "1-2.0.11-replayed" / "simulated.txt").read_text() == QUEUE_TEXT
 
 
 def test_a_known_difference_has_its_own_verdict(monkeypatch: pytest.MonkeyPatch) -> None:

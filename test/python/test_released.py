@@ -86,6 +86,24 @@ def test_sweeps_go_on_and_are_found_done(stored, quick):
     assert result.operations["point"].nunique() == len(result.manifest["points"])
 
 
+def test_a_stored_sweep_resumes_with_the_broker_that_it_began_with(stored):
+    """Every release here had mosquitto 2.0.11, the first two without a key for it."""
+    scenario = il.Scenario.load(stored / "sweep.yaml")
+
+    with pytest.warns(UserWarning, match="mqtt.mosquitto: 2.0.11 there, 2.0.22 here"):
+        plan = sweeps.make_plan(scenario.core, stored / "result", keep=True)
+
+    assert {yaml.safe_load(point.yaml)["mqtt"]["mosquitto"] for point in plan.points} == {"2.0.11"}
+    assert il.Scenario.load(stored / "result" / "scenario.yaml").get("mqtt.mosquitto") == "2.0.11"
+
+
+def test_a_stored_sweep_does_not_resume_with_another_named_broker(stored):
+    scenario = il.Scenario.load(stored / "sweep.yaml").set("mqtt.mosquitto", "2.0.15")
+
+    with pytest.raises(FileExistsError, match="mqtt.mosquitto"):
+        sweeps.begin(sweeps.make_plan(scenario.core, stored / "result", keep=True), replace=False)
+
+
 def test_an_earlier_result_has_an_answer_and_can_be_judged(stored):
     result = il.Result(stored / "result")
     result.manifest["scenario"]["require"] = "min latency > 1h"

@@ -75,7 +75,11 @@ MosquittoConversation::ReadLine(int number, const std::string& line)
     {
         steps.push_back({number, first, "", {}, std::stoi(second), {}, {}});
     }
-    else if (first != "mosquitto")
+    else if (first == "mosquitto")
+    {
+        release = second;
+    }
+    else
     {
         return ReadStepOrAnswer(number, first, second, words);
     }

@@ -59,6 +59,7 @@ struct MosquittoConversation
 
     std::vector<std::pair<std::string, std::string>> config; //!< option and value
     std::map<std::string, std::string> users;                //!< name to password
+    std::string release;                                     //!< of the recorded mosquitto
     std::vector<std::string> acl;                            //!< lines of mosquitto's acl_file
     std::vector<Step> steps;
 

@@ -3448,6 +3448,22 @@ EVENTS: dict[str, dict[str, Any]] = {
         "meaning": "A rule of platform.gateways.topics matched none of the readings.",
         "fields": {},
     },
+    "window-exceeded": {
+        "meaning": (
+            "The broker sent messages beyond its in-flight limit, as mosquitto does before 2.0.13 "
+            "(mqtt.mosquitto). The event is written at the end of the run."),
+        "fields": {
+            "count": "Number of messages.",
+        },
+    },
+    "window-full": {
+        "meaning": (
+            "The broker's in-flight limit (mqtt.maxInflightMessages) held messages back from connected clients or"
+            " bridges. The event is written at the end of the run."),
+        "fields": {
+            "count": "Number of messages. One that still waits at a reconnect counts again.",
+        },
+    },
 }
 
 

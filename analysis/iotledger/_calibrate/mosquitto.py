@@ -17,6 +17,7 @@ from typing import Mapping, Sequence
 
 ADDRESS = "127.0.0.1"
 START_SECONDS = 20.0  # before we give up
+DEBIANS = pathlib.Path("/usr/sbin/mosquitto")
 ATTEMPTS = 5  # another program may take a free port before mosquitto does
 
 
@@ -32,12 +33,13 @@ def find_program(name: str = "mosquitto") -> str:
     return path
 
 
-def package_version() -> str:
+def package_version(program: str = "mosquitto") -> str:
     """@return the version, such as `2.0.11 (Debian 2.0.11-1.2+deb12u2)`."""
-    told = subprocess.run([find_program(), "-h"], capture_output=True, text=True, check=False)
+    path = find_program(program)
+    told = subprocess.run([path, "-h"], capture_output=True, text=True, check=False)
     match = re.search(r"mosquitto version (\S+)", told.stdout + told.stderr)
     version = match[1] if match else "unknown"
-    if shutil.which("dpkg-query"):
+    if shutil.which("dpkg-query") and pathlib.Path(path).resolve() == DEBIANS:
         query = ["dpkg-query", "--show", "--showformat=${Version}", "mosquitto"]
         package = subprocess.run(query, capture_output=True, text=True, check=False).stdout
         return f"{version} (Debian {package})" if package else version

@@ -54,9 +54,16 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
     unsaid = read_today(yaml_text(_without_defaults(there, written, differing))) or old
     found = Difference()
     for key in differing:
-        kind = found.defaults if unsaid.get(key) == new.get(key) else found.said
+        is_default = unsaid.get(key) == new.get(key) or _came_later(key, there, old, new)
+        kind = found.defaults if is_default else found.said
         kind[key] = (old.get(key), new.get(key))
     return found
+
+
+def _came_later(key: str, there: Mapping[str, Any], old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
+    """Return whether a stored scenario is older than a key, and so is read with a former default instead of today's."""
+    released, default = _row(key)
+    return key not in dict(flat(there)) and yaml_text(old.get(key)) in released and yaml_text(new.get(key)) == default
 
 
 def _with_texts(there: Any, here: Any) -> Any:

@@ -19,9 +19,9 @@ NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
 MOST_SETUP, MOST_COMPARED = 70, 60  # letters of a profile's own texts in a sentence
 LINES = 2  # of the terminal
-# What comes first, before any share: a saturated resource, a cost outside its measured range, and a
-# verdict that may change.
-SATURATED, EXTRAPOLATED, MAY_CHANGE, PLAIN, MINOR = 3, 2, 1, 0, -1
+# What comes first, before any share: a broker's full window, a saturated resource, a cost outside
+# its measured range, and a verdict that may change.
+WINDOW, SATURATED, EXTRAPOLATED, MAY_CHANGE, PLAIN, MINOR = 4, 3, 2, 1, 0, -1
 
 
 @dataclass(frozen=True)
@@ -92,6 +92,23 @@ def of_delay(key: str, seconds: float) -> Remark:
         0.0,
         [f"The link delay of {delay} is assumed; see {key}.", f"{key} is assumed ({delay})."],
     )
+
+
+def of_window(release: str, is_exceeded: bool) -> Remark:
+    """Return the remark about a broker that has reached its in-flight limit."""
+    key = "mqtt.maxInflightMessages"
+    if is_exceeded:
+        versions = [
+            f"This rests on mosquitto {release}, which exceeded {key}; see mqtt.mosquitto.",
+            f"{key} was exceeded (mqtt.mosquitto: {release}).",
+        ]
+    else:
+        versions = [
+            f"The in-flight limit of mosquitto {release} held messages back; see {key} and "
+            "mqtt.mosquitto.",
+            f"{key} held messages back (mqtt.mosquitto: {release}).",
+        ]
+    return Remark(WINDOW, float(is_exceeded), versions)
 
 
 def of_cost(

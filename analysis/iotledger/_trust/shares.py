@@ -46,6 +46,7 @@ WITHOUT_LEDGER = (
     "decryption",
     "gateway",
 )
+WINDOW_FULL, WINDOW_EXCEEDED = "window-full", "window-exceeded"  # events of a broker
 LEDGER_TABLES = ("transactions", "anchors", "requests", "streams")
 PLATFORM_TABLES = ("requests", "streams")
 
@@ -143,6 +144,18 @@ class Shares:
                 if is_used and has_delay and delay > 0:
                     found.append((key, delay))
         return max(found, key=lambda assumed: assumed[1]) if found else None
+
+    @property
+    def window(self) -> tuple[str, bool] | None:
+        """The release of mosquitto whose in-flight limit was reached, and whether it was exceeded.
+
+        There is none if the figure's operations pass no broker.
+        """
+        events = self._at_point(self._tables.events)["event"]
+        if not (events == WINDOW_FULL).any() or not self._is_on_path(Use(BROKER, "", "", None)):
+            return None
+        release = self._tables.scenario(self.focus.point).get("mqtt", {}).get("mosquitto")
+        return (release, bool((events == WINDOW_EXCEEDED).any())) if release else None
 
     @cached_property
     def operations(self) -> dict[str, float]:

@@ -40,18 +40,19 @@ def run(out: Path, measures: bool = False) -> None:
     @throws RuntimeError if the measurement fails; OSError
     """
     out.mkdir(parents=True, exist_ok=True)
+    recorded = broker_runs.from_csv(broker_runs.RECORDED.read_text(encoding="utf-8"))
     steps = progress.Steps(sys.stderr)
     try:
         if measures:
             measurement = broker_runs.measure(steps.update)
         else:
-            measurement = broker_runs.from_csv(broker_runs.RECORDED.read_text(encoding="utf-8"))
+            measurement = recorded
         write_text(out / "runs.csv", broker_runs.to_csv(measurement))
         fitted, held_out = split(measurement.runs)
         profile = out.resolve() / "mosquitto.yaml"
         fit = broker_fit.fit(fitted)
         write_text(profile, broker_profile.write_profile(profile.stem, measurement, fit))
-        rows = compare(held_out, str(profile), steps.update)
+        rows = compare(held_out, str(profile), steps.update, measurement.about["broker"])
     finally:
         steps.end()
     write_text(out / "comparison.csv", rows.to_csv(index=False, lineterminator="\n"))
@@ -62,7 +63,9 @@ def run(out: Path, measures: bool = False) -> None:
     _print_summary(rows)
     for warning in measurement.warnings:
         print(f"warning: {warning}", file=sys.stderr)
-    if not measures:
+    if measures:
+        print(describe_default_costs(measurement.runs, recorded.runs))
+    else:
         print("These are recorded runs; add --measure to measure this machine.")
     print(f"results: {out / 'comparison.csv'}, {out / 'broker.png'}, {out / profile.name}")
 
@@ -73,7 +76,7 @@ def split(runs: Runs) -> tuple[Runs, Runs]:
     return fitted, {workload: runs[workload] for workload in runs if workload not in fitted}
 
 
-def compare(runs: Runs, profile: str, report: Progress) -> pd.DataFrame:
+def compare(runs: Runs, profile: str, report: Progress, broker: str = "") -> pd.DataFrame:
     """Return a row for each workload: its throughput if it saturates, or else its mean latency."""
     rows = []
     for place, (workload, samples) in enumerate(runs.items()):
@@ -83,7 +86,7 @@ def compare(runs: Runs, profile: str, report: Progress) -> pd.DataFrame:
         if workload.load is Load.SATURATED:
             quantity, unit = "throughput", "1/s"
             repeats = [sample.completions / sample.duration for sample in samples]
-        real, simulated = average(repeats), simulate(workload, profile)
+        real, simulated = average(repeats), simulate(workload, profile, broker)
         deviation = statistics.median(abs(repeat / real - 1) for repeat in repeats)
         rows.append(
             {
@@ -103,13 +106,29 @@ def compare(runs: Runs, profile: str, report: Progress) -> pd.DataFrame:
 
 def predict_cpu(fit: Fit, runs: Runs) -> list[float]:
     """Return the absolute error [%] of a fit in the CPU time of each workload."""
-    errors = []
+    return [100 * abs(ratio - 1) for ratio in _divide_cpu(fit, runs)]
+
+
+def describe_default_costs(runs: Runs, recorded: Runs) -> str:
+    """Return how the default costs, which are fitted to the recorded runs, suit other runs."""
+    ratios = _divide_cpu(broker_fit.fit(split(recorded)[0]), runs)
+    errors = [100 * abs(ratio - 1) for ratio in ratios]
+    within = sum(error <= TOLERANCE for error in errors)
+    return (
+        f"The default costs give {statistics.median(ratios):.2f} times the measured CPU time "
+        f"(median); {within} of {len(errors)} workloads are within {TOLERANCE} %."
+    )
+
+
+def _divide_cpu(fit: Fit, runs: Runs) -> list[float]:
+    """Return the CPU time of each workload by a fit, divided by the measured one."""
+    ratios = []
     for workload, samples in runs.items():
         counts = broker_fit.count_work(workload, samples[0])
         predicted = sum(fit.costs[term] * count for term, count in counts.items())
         measured = average(sample.cpu / sample.completions for sample in samples)
-        errors.append(100 * abs(predicted / measured - 1))
-    return errors
+        ratios.append(predicted / measured)
+    return ratios
 
 
 def _show(number: float, unit: str) -> str:
@@ -152,7 +171,7 @@ def _print_other_servers(profile: str) -> None:
     cells = []
     for server, workload, throughput in OTHER_SERVERS:
         name = str(workload).removesuffix(", saturated")
-        speed = throughput / simulate(workload, profile)
+        speed = throughput / simulate(workload, profile, server)
         cells.append([server, name, _show(throughput, "1/s"), f"{speed:.2g}"])
     text.print_table(
         "mosquitto on other servers",

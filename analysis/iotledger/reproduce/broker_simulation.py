@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 from typing import Any, Iterator, Sequence
 
+from .. import _core
 from .._calibrate.broker_workloads import Load, Pattern, Workload
 from .._runs import single
 
@@ -27,10 +28,12 @@ NEVER = 1e5  # [s]
 BURST_DELIVERIES = 400
 
 
-def simulate(workload: Workload, profile: str) -> float:
+def simulate(workload: Workload, profile: str, broker: str = "") -> float:
     """Return the throughput of a saturated workload [1/s], or else the mean latency [s].
 
     @param profile the value of mqtt.profile
+    @param broker a text that names the real broker's release; the default release stands in for
+        one that the simulator does not know
     """
     scenario: dict[str, Any] = {
         "network": {**LOOPBACK, "transport": "tls" if workload.tls else "tcp"},
@@ -38,6 +41,9 @@ def simulate(workload: Workload, profile: str) -> float:
         "mqtt": {"profile": profile, "qos": workload.qos, "maxQueuedMessages": 0},
         "hosts": {"broker": {"cores": 1}},
     }
+    (key,) = (row for row in _core.schema() if row["key"] == "mqtt.mosquitto")
+    for release in set(broker.split()).intersection(key["choices"]):
+        scenario["mqtt"]["mosquitto"] = release
     if workload.pattern is Pattern.VERIFICATION:
         return _simulate_verification(workload, scenario)
     return _simulate_telemetry(workload, scenario)

@@ -162,6 +162,7 @@ class MosquittoConversations : public MqttWorld, public testing::WithParamInterf
   protected:
     void Configure(const MosquittoConversation& conversation)
     {
+        broker->SetAttribute("Mosquitto", StringValue(conversation.release));
         if (!conversation.users.empty())
         {
             broker->SetAttribute("AllowAnonymous", BooleanValue(false));

@@ -12,6 +12,9 @@ EDGE = "broker1"  # the broker that has the bridges
 LINK = "link"  # between the two brokers
 CLIENTS = "clients"  # all clients of the brokers that have the options
 PASSWORD = "example"  # of every user
+LABEL = "*"  # in a topic, it stands for the label of each message, such as m3
+SLOW_RATE = 250_000  # [B/s] at which a slow client reads
+PLUG = 700_000  # [B] of a message that blocks its socket for over two seconds
 
 
 @dataclass(frozen=True)
@@ -25,6 +28,7 @@ class Client:
     will: str = ""  # the topic
     will_qos: int = 0
     will_retain: bool = False
+    slow: bool = False  # whether it reads at SLOW_RATE
 
 
 @dataclass(frozen=True)
@@ -32,9 +36,9 @@ class Step:
     """One action of the script.
 
     A client can `connect`, `disconnect`, `subscribe`, `unsubscribe` and `publish`, and finally
-    `crash` or `freeze`. `CLIENTS` can `hold` their acknowledgments back until `release`; `mark`
-    only separates earlier events from later ones. A broker can `crash`, `stop` and `restart`, and
-    the link can `partition` and `heal`.
+    `crash` or `freeze`. `CLIENTS` can `hold` their acknowledgments back until `release`, and
+    `acknowledge` sends those held so far; `mark` only separates earlier events from later ones. A
+    broker can `crash`, `stop` and `restart`, and the link can `partition` and `heal`.
     """
 
     time: float  # [s]
@@ -69,6 +73,7 @@ class Case:
     acl: tuple[str, ...] = ()  # lines of the ACL file
     clients: tuple[Client, ...] = ()
     steps: tuple[Step, ...] = ()
+    release: str = "2.0.11"  # of the mosquitto that runs it
 
     def is_configured(self, broker: str) -> bool:
         """Return whether a broker has the options."""

@@ -17,11 +17,12 @@ import resource
 import secrets
 import time
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
-from typing import Iterator, Sequence
+from typing import Collection, Iterator, Mapping, Sequence
 from xml.etree import ElementTree
 
-from iotledger._calibrate.mosquitto import MosquittoError, package_version
+from iotledger._calibrate.mosquitto import MosquittoError, find_program, package_version
 from iotledger.cli import Parser
 
 from . import known, recording
@@ -51,7 +52,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
         parser.error("--replay takes its cases from its file, and records nothing")
     try:
         recorded = _select(options.replay or options.rerun)
-        heading = "" if options.replay else f"# Outcomes of mosquitto {package_version()}\n"
+        names = [] if options.replay else ["mosquitto", *options.also]
+        versions = {package_version(name): find_program(name) for name in names}
         if options.record:
             options.record.touch()
     except (OSError, ValueError, MosquittoError) as error:
@@ -59,15 +61,26 @@ def main(arguments: Sequence[str] | None = None) -> int:
     if options.replay:
         trials = asyncio.run(_replay(recorded, options))
     else:
-        cases = (case for case, _ in recorded) if options.rerun else _generate(options)
-        trials = asyncio.run(_run_live(cases, options))
+        programs = {version.split()[0]: path for version, path in versions.items()}
+        cases = _assign(recorded, programs) if options.rerun else _generate(options, programs)
+        trials = asyncio.run(_run_live(cases, programs, options))
     compared = [trial for trial in trials if trial.verdict not in SKIPPED]
     if options.record:
         texts = [recording.format_case(trial.case, trial.real.outcome) for trial in compared]
+        heading = f"# Outcomes of mosquitto {' and '.join(versions)}\n"
         options.record.write_text("\n".join([heading, *texts]), encoding="utf-8")
     if options.report:
         _write_report(trials, options.report)
-    _print_summary(trials)
+    releases = sorted({trial.case.release for trial in trials})
+    codes = [_conclude(release, trials) for release in releases]
+    return max(codes, default=1)
+
+
+def _conclude(release: str, all_trials: list[Trial]) -> int:
+    """Print the summary of one release's trials, and return their exit code."""
+    trials = [trial for trial in all_trials if trial.case.release == release]
+    compared = [trial for trial in trials if trial.verdict not in SKIPPED]
+    _print_summary(release, trials)
     counts = Counter(trial.verdict for trial in compared)
     if 2 * len(compared) <= len(trials) or counts[Verdict.KNOWN] > MOST_KNOWN * len(compared):
         print("too few cases were compared, or too many have a known difference")
@@ -79,9 +92,10 @@ def _make_parser() -> Parser:
     parser = Parser(prog="iot-ledger test mosquitto", description=__doc__.splitlines()[0])
     add = parser.add_argument
     add("--seconds", metavar="N", type=_positive, help="start new cases for so long")
-    add("--cases", metavar="N", type=_positive, help=f"number of cases (default: {CASES})")
+    add("--cases", metavar="N", type=_positive, help=f"cases for each mosquitto (default: {CASES})")
     add("--seed", metavar="S", type=_positive, help="the first case's seed (default: a fresh one)")
     add("--jobs", metavar="N", type=_positive, default=JOBS, help="real runs at a time")
+    add("--also", metavar="PROGRAM", action="append", default=[], help="a further mosquitto")
     add("--no-reduce", action="store_true", help="do not reduce cases that differ")
     add("--record", metavar="FILE", type=Path, help="store the cases with their real outcomes")
     add("--out", metavar="DIR", type=Path, default=OUT, help="where differences are saved")
@@ -108,11 +122,18 @@ def _select(words: list[str] | None) -> list[tuple[Case, Outcome]]:
     return [(case, real) for case, real in recorded if not seeds or str(case.seed) in seeds]
 
 
-def _generate(options: argparse.Namespace) -> Iterator[Case]:
+def _assign(recorded: list[tuple[Case, Outcome]], releases: Collection[str]) -> Iterator[Case]:
+    """Yield each case with its own release or, if that is not installed, with the first one."""
+    for case, _ in recorded:
+        yield case if case.release in releases else replace(case, release=next(iter(releases)))
+
+
+def _generate(options: argparse.Namespace, releases: Collection[str]) -> Iterator[Case]:
     first = options.seed or 1 + secrets.randbelow(10**9)
     print(f"cases from --seed {first}; - is mosquitto, + is the simulator", flush=True)
     count = options.cases or (None if options.seconds else CASES)
-    return map(generate, itertools.islice(itertools.count(first), count))
+    seeds = itertools.islice(itertools.count(first), count)
+    return (generate(seed, release) for seed in seeds for release in releases)
 
 
 async def _replay(recorded: list[tuple[Case, Outcome]], options: argparse.Namespace) -> list[Trial]:
@@ -123,17 +144,19 @@ async def _replay(recorded: list[tuple[Case, Outcome]], options: argparse.Namesp
         trials.append(trial)
         if len(options.replay) > 1:
             print(recording.format_case(case, real))
-            _show(trial, options.out / f"{case.seed}-replayed")
+            _show(trial, options.out / f"{_name(case)}-replayed")
         elif trial.verdict is Verdict.DIFFERS:
             print(trial.describe(SHOWN), flush=True)
     return trials
 
 
-async def _run_live(cases: Iterator[Case], options: argparse.Namespace) -> list[Trial]:
+async def _run_live(
+    cases: Iterator[Case], programs: Mapping[str, str], options: argparse.Namespace
+) -> list[Trial]:
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     gc.freeze()  # a full collection of the imported modules would delay all cases
-    sides = Sides(RealSide(options.jobs), SimulatedSide(package_version().split()[0]))
+    sides = Sides(RealSide(options.jobs, programs), SimulatedSide())
     deadline = time.monotonic() + (options.seconds or math.inf)
     trials = []
 
@@ -145,23 +168,27 @@ async def _run_live(cases: Iterator[Case], options: argparse.Namespace) -> list[
             trials.append(trial)
             if trial.verdict in (Verdict.DIFFERS, Verdict.UNSTABLE):
                 # A slow disk or terminal must not delay the other cases.
-                await asyncio.to_thread(_show, trial, options.out / str(case.seed), SHOWN)
+                await asyncio.to_thread(_show, trial, options.out / _name(case), SHOWN)
 
     await asyncio.gather(*(work() for _ in range(options.jobs)))
     print(f"real runs discarded because they were late: {sides.real.late_runs}", flush=True)
     if not options.no_reduce:
         differing = [trial for trial in trials if trial.verdict is Verdict.DIFFERS]
         await asyncio.gather(*(_reduce(trial, sides, options.out) for trial in differing[:REDUCED]))
-    return sorted(trials, key=lambda trial: trial.case.seed)
+    return sorted(trials, key=lambda trial: (trial.case.release, trial.case.seed))
 
 
 async def _reduce(trial: Trial, sides: Sides, out: Path) -> None:
-    print(f"reducing case {trial.case.seed} for up to {REDUCTION_TIME} s", flush=True)
+    print(f"reducing case {_name(trial.case)} for up to {REDUCTION_TIME} s", flush=True)
     reduced = await sides.confirm(await reduce(trial, sides.compare, REDUCTION_TIME))
     if reduced.verdict is Verdict.DIFFERS and reduced.case != trial.case:
-        _show(reduced, out / f"{trial.case.seed}-reduced")
+        _show(reduced, out / f"{_name(trial.case)}-reduced")
     else:
-        print(f"case {trial.case.seed} could not be reduced")
+        print(f"case {_name(trial.case)} could not be reduced")
+
+
+def _name(case: Case) -> str:
+    return f"{case.seed}-{case.release}"
 
 
 def _show(trial: Trial, folder: Path, limit: int | None = None) -> None:
@@ -169,7 +196,7 @@ def _show(trial: Trial, folder: Path, limit: int | None = None) -> None:
     print(f"{trial.describe(limit)}\n  saved in {folder}\n", end="", flush=True)
 
 
-def _print_summary(trials: list[Trial]) -> None:
+def _print_summary(release: str, trials: list[Trial]) -> None:
     reasons = Counter(
         known.explain(trial.case, trial.real.outcome, trial.other)
         for trial in trials
@@ -179,13 +206,13 @@ def _print_summary(trials: list[Trial]) -> None:
         print(f"known difference ({count / len(trials):.1%} of the cases): {phrase}")
     counts = Counter(trial.verdict for trial in trials)
     words = ", ".join(f"{counts[verdict]} {verdict.value}" for verdict in Verdict)
-    print(f"{len(trials)} cases: {words}")
+    print(f"mosquitto {release}, {len(trials)} cases: {words}")
 
 
 def _write_report(trials: list[Trial], path: Path) -> None:
     suite = ElementTree.Element("testsuite", name="mosquitto")
     for trial in trials:
-        test = ElementTree.SubElement(suite, "testcase", name=f"case {trial.case.seed}")
+        test = ElementTree.SubElement(suite, "testcase", name=f"case {_name(trial.case)}")
         if trial.verdict is Verdict.DIFFERS:
             ElementTree.SubElement(test, "failure").text = trial.describe()
         elif trial.verdict is not Verdict.AGREES:

@@ -10,8 +10,10 @@ no step in such a span. Source: mosquitto 2.0.11, src/bridge.c, src/keepalive.c 
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from random import Random
 
+from . import loads
 from .case import CLIENTS, EDGE, LINK, MAIN, Case
 from .settings import ADMISSION, QUEUE_LIMITS, WINDOW_LIMITS, Settings
 from .traffic import Traffic
@@ -23,16 +25,21 @@ KEEP_ALIVE = 5  # [s] the minimum for a bridge
 KEEP_ALIVE_CHECK = 6  # [s] between a broker's checks of its clients
 NEVER = 600  # [s] longer than any case
 SLOW_DELAY = 0.3  # [s] long enough to tell round trips apart
+LOAD_EVERY = 5  # seeds; these have a load that fills the broker's window or queues
 
 
-def generate(seed: int) -> Case:
-    """Return the case of a seed."""
-    return _Generator(seed).generate()
+def generate(seed: int, release: str = Case.release) -> Case:
+    """Return the case of a seed, for a release of mosquitto."""
+    if seed % LOAD_EVERY == 0:
+        write = loads.KINDS[seed // LOAD_EVERY % len(loads.KINDS)]
+        return replace(write(loads.Script(seed)), release=release)
+    return _Generator(seed, release).generate()
 
 
 class _Generator:
-    def __init__(self, seed: int):
+    def __init__(self, seed: int, release: str):
         self._seed = seed
+        self._release = release
         self._random = Random(seed)
         self._settings = Settings(self._random)
         self._brokers = list(self._settings.topics)  # the configured one first
@@ -64,6 +71,7 @@ class _Generator:
             acl=tuple(settings.acl),
             clients=tuple(traffic.clients),
             steps=tuple(traffic.steps),
+            release=self._release,
         )
 
     def _draw_delay(self) -> float:
@@ -165,12 +173,14 @@ class _Generator:
         self._settings.set_restart_timeout(timeout)
         if attempts == 1 and self._random.random() < 0.4:
             # The default back-off starts at 5 s, and is random only after a failed attempt.
-            # mosquitto 2.0.11 keeps it even if restart_timeout has a single value.
+            # Before 2.0.15, mosquitto keeps it even if restart_timeout has a single value.
             timeout = 5
             for bridge in self._settings.bridges:
                 del bridge.options["restart_timeout"]
             if self._random.random() < 0.4:
-                self._settings.set_for_bridges("restart_timeout", self._random.choice([2, 5, 30]))
+                ignored = self._random.choice([2, 5, 30])
+                single = ignored if self._release < "2.0.15" else timeout
+                self._settings.set_for_bridges("restart_timeout", single)
         with traffic.holding():
             lost, published = traffic.now, traffic.published
             traffic.add(MAIN, self._random.choice(["crash", "stop"]), START_TIME)

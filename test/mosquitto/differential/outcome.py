@@ -10,7 +10,7 @@ import re
 from dataclasses import dataclass
 from typing import Iterable
 
-from .case import Case, Step
+from .case import LABEL, Case, Step
 
 # For the time of a step and a client: what that client observed until the next step.
 Outcome = dict[tuple[float, str], str]
@@ -93,7 +93,9 @@ def _describe(events: list[Event]) -> str:
 def _heading(event: Event) -> str:
     if not event.topic:
         return ""
-    return f"{event.topic} q{event.qos}" + (" retained" if event.retain else "")
+    parent, _, level = event.topic.rpartition("/")
+    topic = f"{parent}/{LABEL}" if level == event.text.rstrip(".") else event.topic
+    return f"{topic} q{event.qos}" + (" retained" if event.retain else "")
 
 
 def _abbreviate(payloads: list[str]) -> str:

@@ -13,7 +13,7 @@ import time
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, Mapping
 
 from iotledger._calibrate.mosquitto import MosquittoError
 
@@ -46,10 +46,11 @@ class _Late(Exception):
 
 
 class RealSide:
-    """Runs up to `jobs` cases at a time."""
+    """Runs up to `jobs` cases at a time, each on the one of `programs` that has its release."""
 
-    def __init__(self, jobs: int):
+    def __init__(self, jobs: int, programs: Mapping[str, str]):
         self.late_runs = 0
+        self._programs = programs
         self._slots = asyncio.Semaphore(jobs)
         self._starting = asyncio.Lock()
 
@@ -61,7 +62,7 @@ class RealSide:
                 async with self._starting:
                     await asyncio.sleep(0.07)
                 try:
-                    return await _run_once(case)
+                    return await _run_once(case, self._programs[case.release])
                 except _Late:
                     self.late_runs += 1
                 except MosquittoError as error:
@@ -69,13 +70,13 @@ class RealSide:
         return None
 
 
-async def _run_once(case: Case) -> RealRun:
+async def _run_once(case: Case, program: str) -> RealRun:
     temporary = tempfile.TemporaryDirectory(prefix="mosquitto-", dir=MEMORY)
     with temporary as name, bind() as main, bind() as edge, bind() as proxy:
         ports = {MAIN: main.getsockname()[1]}
         if case.bridges:
             ports[EDGE] = edge.getsockname()[1]
-        testbed = _Testbed(case, Path(name), ports, proxy.getsockname()[1])
+        testbed = _Testbed(case, program, Path(name), ports, proxy.getsockname()[1])
         try:
             outcome = await testbed.play()
         finally:
@@ -87,13 +88,15 @@ async def _run_once(case: Case) -> RealRun:
 class _Testbed:
     """The brokers, proxy and clients of one run."""
 
-    def __init__(self, case: Case, folder: Path, ports: dict[str, int], proxy_port: int):
+    def __init__(
+        self, case: Case, program: str, folder: Path, ports: dict[str, int], proxy_port: int
+    ):
         self._case = case
         self._start = time.monotonic()
         self._step_time = 0.0
         self._events: list[Event] = []
         self._proxy = Proxy(proxy_port, ports[MAIN], case.delay)
-        self._brokers = {name: RealBroker(folder / name) for name in ports}
+        self._brokers = {name: RealBroker(program, folder / name) for name in ports}
         self._clients = {
             client.name: RealClient(
                 client, case.version, ports[client.broker], partial(self._report, client.name)

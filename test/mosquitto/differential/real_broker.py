@@ -10,13 +10,14 @@ import signal
 import subprocess
 from pathlib import Path
 
-from iotledger._calibrate.mosquitto import MosquittoError, find_program
+from iotledger._calibrate.mosquitto import MosquittoError
 
 
 class RealBroker:
     """Runs the mosquitto.conf in a folder, which also gets the log and the database."""
 
-    def __init__(self, folder: Path):
+    def __init__(self, program: str, folder: Path):
+        self._program = program
         self._log = folder / "mosquitto.log"
         self._process: subprocess.Popen[bytes] | None = None
         self._cpu_wait = 0.0  # [s]
@@ -28,7 +29,7 @@ class RealBroker:
             offset = log.tell()
             self._process = await asyncio.to_thread(
                 subprocess.Popen,
-                ["setpriv", "--pdeathsig", "KILL", find_program(), "-c", "mosquitto.conf"],
+                ["setpriv", "--pdeathsig", "KILL", self._program, "-c", "mosquitto.conf"],
                 cwd=self._log.parent,
                 stdin=subprocess.DEVNULL,
                 stdout=log,

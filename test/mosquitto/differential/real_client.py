@@ -13,9 +13,9 @@ from typing import Callable
 
 import packets
 
-from .case import PASSWORD, Client, Step
+from .case import LABEL, PASSWORD, Client, Step
 from .config_files import LOOPBACK
-from .wire import Wire
+from .wire import SlowWire, Wire
 
 KEEP_ALIVE = 60  # [s] the default of mqtt.keepAlive
 SEND_MAXIMUM = 20  # the default of mqtt.sendMaximum
@@ -48,9 +48,9 @@ class RealClient:
         """Perform a step, or skip it if it needs a connection and there is none."""
         if step.action == "hold":
             self._held = []
-        elif step.action == "release":
+        elif step.action in ("release", "acknowledge"):
             self._send(b"".join(self._held or []))
-            self._held = None
+            self._held = None if step.action == "release" else []
         elif not self._is_connected:
             if step.action == "connect":
                 self._connect()
@@ -84,7 +84,10 @@ class RealClient:
 
     def _connect(self) -> None:
         try:
-            self._wire = Wire(socket.create_connection((LOOPBACK, self._port)), self._receive)
+            if self._client.slow:
+                self._wire = SlowWire(self._port, self._receive)
+            else:
+                self._wire = Wire(socket.create_connection((LOOPBACK, self._port)), self._receive)
         except ConnectionError:
             self._report("closed")
             return
@@ -118,7 +121,7 @@ class RealClient:
             identifier = next(self._identifiers)
             packet = packets.publish(
                 self._version,
-                step.topic,
+                step.topic.replace(LABEL, payload.rstrip(".")),
                 payload,
                 qos=step.qos,
                 packet_id=identifier,

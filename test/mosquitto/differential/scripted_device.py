@@ -10,6 +10,8 @@ from typing import Any, Awaitable
 
 import iotledger as il
 
+LONGEST = 4000  # [B] of a payload in the log; the rest is padding
+
 
 class ScriptedDevice:
     """The simulated counterpart of `RealClient`."""
@@ -35,11 +37,11 @@ class ScriptedDevice:
         if action == "hold":
             node.manual_ack_set(True)
             self._held = []
-        elif action == "release":
+        elif action in ("release", "acknowledge"):
             for message in self._held or []:
                 node.ack(message.mid, message.qos)
-            node.manual_ack_set(False)
-            self._held = None
+            self._held = None if action == "release" else []
+            node.manual_ack_set(self._held is not None)
         elif not node.is_connected:
             if action == "connect":
                 node.spawn(self._connect(node))
@@ -48,9 +50,11 @@ class ScriptedDevice:
         elif action == "unsubscribe":
             node.unsubscribe(step["topic"])
         elif action == "publish":
-            for label in step["labels"].split(" "):
+            for number in range(step["first"], step["first"] + step["count"]):
+                label = f"m{number}"[: step["size"]]
                 payload = label.ljust(step["size"], ".")
-                ack = node.publish(step["topic"], payload, step["qos"], retain=step["retain"])
+                topic = step["topic"].replace("*", label)
+                ack = node.publish(topic, payload, step["qos"], retain=step["retain"])
                 if step["qos"]:
                     node.spawn(self._watch(node, payload, ack))
         elif action == "disconnect":
@@ -72,7 +76,7 @@ class ScriptedDevice:
 
     async def _receive(self, node: il.Node) -> None:
         while (message := await node.receive()) is not None:
-            _report(node, message.text, message.topic, message.qos, message.retain)
+            _report(node, message.text[:LONGEST], message.topic, message.qos, message.retain)
             if self._held is not None:
                 self._held.append(message)
 

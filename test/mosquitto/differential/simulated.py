@@ -23,16 +23,15 @@ import yaml
 import iotledger as il
 
 from . import config_files
-from .case import EDGE, PASSWORD, Case, Client, Step
+from .case import EDGE, PASSWORD, SLOW_RATE, Case, Client, Step
 from .outcome import FAILURE, Event, Outcome, summarize
 
 PROGRAM = Path(__file__).with_name("scripted_device.py")
-RECORDED_RELEASE = "2.0.11"
 CPU_LIMIT = 20  # [s] for one case
 NICENESS = 5  # of the worker, so that the real runs come first
 
 
-def write_scenario(case: Case, folder: Path, release: str = RECORDED_RELEASE) -> Path:
+def write_scenario(case: Case, folder: Path) -> Path:
     """Write a scenario with all files that it needs, and return its path."""
     config_files.write_simulated(case, folder)
     shutil.copy(PROGRAM, folder)
@@ -44,7 +43,6 @@ def write_scenario(case: Case, folder: Path, release: str = RECORDED_RELEASE) ->
     for client in case.clients:
         devices[client.name.removesuffix("1")] = _device_group(case, client)
     scenario: dict[str, Any] = {"network": _network(case), "mqtt": _mqtt(case), "devices": devices}
-    scenario["mqtt"]["mosquitto"] = release
     if faults := _faults(case):
         scenario["faults"] = faults
     path = folder / "scenario.yaml"
@@ -53,7 +51,7 @@ def write_scenario(case: Case, folder: Path, release: str = RECORDED_RELEASE) ->
     return path
 
 
-def simulate(case: Case, release: str = RECORDED_RELEASE) -> Outcome:
+def simulate(case: Case) -> Outcome:
     """Return the outcome of a simulation in this process."""
     events = []
 
@@ -68,7 +66,7 @@ def simulate(case: Case, release: str = RECORDED_RELEASE) -> Outcome:
     with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings():
         warnings.simplefilter("ignore", il.ScenarioWarning)
         try:
-            with il.Simulation(write_scenario(case, Path(folder), release)) as simulation:
+            with il.Simulation(write_scenario(case, Path(folder))) as simulation:
                 simulation.on("EventLog.Added", note_log)
                 simulation.on("MqttClient.Lost", note_loss)
                 simulation.run_until(case.duration)
@@ -80,8 +78,7 @@ def simulate(case: Case, release: str = RECORDED_RELEASE) -> Outcome:
 class SimulatedSide:
     """Simulates in a worker process, which neither delays real runs nor ends them by a crash."""
 
-    def __init__(self, release: str = RECORDED_RELEASE):
-        self._release = release
+    def __init__(self) -> None:
         self._worker: ProcessPoolExecutor | None = None
         self._turn = asyncio.Lock()
 
@@ -92,17 +89,15 @@ class SimulatedSide:
                 context = multiprocessing.get_context("spawn")
                 self._worker = ProcessPoolExecutor(1, context, os.nice, (NICENESS,))
             try:
-                return await asyncio.wrap_future(
-                    self._worker.submit(_simulate_with_limit, case, self._release)
-                )
+                return await asyncio.wrap_future(self._worker.submit(_simulate_with_limit, case))
             except BrokenProcessPool:
                 self._worker = None
                 return {FAILURE: f"the simulator crashed, or ran for over {CPU_LIMIT} s"}
 
 
-def _simulate_with_limit(case: Case, release: str) -> Outcome:
+def _simulate_with_limit(case: Case) -> Outcome:
     signal.setitimer(signal.ITIMER_PROF, CPU_LIMIT)
-    return simulate(case, release)
+    return simulate(case)
 
 
 def _describe_loss(reason: str) -> str:
@@ -119,12 +114,17 @@ def _network(case: Case) -> dict[str, Any]:
         local = [client.name for client in case.clients if client.broker == EDGE]
         sites = [{"name": "edge", "nodes": [EDGE, *local]}, {"name": "cloud", "nodes": "*"}]
         network["topology"] = {"type": "sites", "delays": f"{case.delay}s", "sites": sites}
+        network["tcp"] = {"initialCwnd": 1000}  # the proxy hides slow start
+    if slow := [client.name for client in case.clients if client.slow]:
+        network["links"] = [{"nodes": slow, "rate": f"{8 * SLOW_RATE}bps"}]
+        network["tcp"] = {"sendBuffer": "64KB"}  # about that of the real broker's socket
     return network
 
 
 def _mqtt(case: Case) -> dict[str, Any]:
     mqtt: dict[str, Any] = {
         "config": "mosquitto.conf",
+        "mosquitto": case.release,
         "protocolVersion": case.version,
         "reconnectDelay": "0s",
     }
@@ -160,8 +160,7 @@ def _describe_step(step: Step) -> dict[str, Any]:
     if step.topic:
         fields.update(topic=step.topic, qos=step.qos)
     if step.action == "publish":
-        labels = " ".join(payload.rstrip(".") for payload in step.payloads())
-        fields.update(labels=labels, size=step.size, retain=step.retain)
+        fields.update(first=step.first, count=step.count, size=step.size, retain=step.retain)
     return fields
 
 

@@ -10,7 +10,11 @@ import contextlib
 import socket
 from typing import Callable
 
+from .case import PLUG, SLOW_RATE
 from .config_files import LOOPBACK
+
+SEGMENT_SIZE = 1460  # [B] as on Ethernet
+SMALL_BUFFER = 8192  # [B]
 
 
 def bind(port: int = 0) -> socket.socket:
@@ -55,3 +59,31 @@ class Wire:
         if not data:
             self.close()
         self._receive(data)
+
+
+class SlowWire(Wire):
+    """A connection whose sockets hold little, and whose reader needs as long for a PLUG as a link.
+
+    Linux sizes the sender's buffer by the segment size and the congestion window. That window grows
+    while data flows, so the reader spends all the time in one pause, at the first full segment.
+    """
+
+    def __init__(self, port: int, receive: Callable[[bytes], None]):
+        connection = socket.socket()
+        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, SEGMENT_SIZE)
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, SMALL_BUFFER)
+        connection.connect((LOOPBACK, port))
+        super().__init__(connection, self._pause)
+        self._pass_on = receive
+        self._has_paused = False
+
+    def _pause(self, data: bytes) -> None:
+        if len(data) >= SEGMENT_SIZE and not self._has_paused:
+            self._has_paused = True
+            asyncio.get_running_loop().remove_reader(self._socket)
+            asyncio.get_running_loop().call_later(PLUG / SLOW_RATE, self._resume)
+        self._pass_on(data)
+
+    def _resume(self) -> None:
+        if self._socket.fileno() >= 0:
+            asyncio.get_running_loop().add_reader(self._socket, self._read)
