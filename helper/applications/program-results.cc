@@ -7,7 +7,6 @@
 #include "program-results.h"
 
 #include "ns3/abort.h"
-#include "ns3/cost-models.h"
 #include "ns3/double.h"
 #include "ns3/host-profile.h"
 #include "ns3/network-rows.h"
@@ -99,7 +98,10 @@ ProgramResults::Watch(const Ptr<Installation>& installation,
                     "IotLedgerResultsHelper: two applications are named "
                         << source.name << "; give each client a ClientId of its own");
     resources->Watch(source);
-    m_watched.push_back({installation, section, source.isSampled});
+    const auto host = installation->environment.node->GetObject<HostProfile>();
+    const auto nameOrPath = ReadAttribute<StringValue>(*host, "Profile");
+    m_watched.push_back({installation, section, source.isSampled, nameOrPath});
+    m_charges.ReadProfile(nameOrPath);
     const auto& profile = *installation->environment.machine.profile;
     AddCosts({0,
               "host",
@@ -109,9 +111,7 @@ ProgramResults::Watch(const Ptr<Installation>& installation,
               profile.GetName(),
               profile.GetDigest()},
              profile.GetName());
-    const auto host = installation->environment.node->GetObject<HostProfile>();
-    NameProfile("hosts." + profile.GetDigest() + ".profile",
-                ReadAttribute<StringValue>(*host, "Profile"));
+    NameProfile("hosts." + profile.GetDigest() + ".profile", nameOrPath);
 }
 
 void
@@ -287,7 +287,15 @@ ProgramResults::Write(const std::string& folder)
     m_load->Write(folder + "/load.csv");
     load.GetWaits().GetTable().Write(folder + "/waits.csv");
     MakeNodes().Write(folder + "/nodes.csv");
-    MakeCharges().Write(folder + "/charges.csv");
+    for (const auto& watched : m_watched)
+    {
+        const auto& installation = *PeekPointer(watched.installation);
+        const auto& profile = installation.environment.machine.profile->GetName();
+        m_charges.Add({installation.role, installation.role, profile},
+                      watched.profile,
+                      *installation.charged);
+    }
+    m_charges.MakeTable(run).Write(folder + "/charges.csv");
     auto profiles = MakeCsvTable(ProfileRow::Describe());
     for (const auto& row : m_costs)
     {
@@ -304,6 +312,11 @@ ProgramResults::Write(const std::string& folder)
         statistics.warnings.push_back("operations that were pending at the end, and have no row: " +
                                       std::to_string(m_underWay));
     }
+    for (auto& warning : m_charges.GetWarnings())
+    {
+        warning.key.clear(); // a program has no scenario
+        statistics.warnings.push_back(warning.ToString());
+    }
     statistics.profileDigests.assign(m_digests.begin(), m_digests.end());
     return statistics;
 }
@@ -312,7 +325,7 @@ CsvTable
 ProgramResults::MakeNodes() const
 {
     auto table = MakeCsvTable(NodeGroupRow::Describe());
-    for (const auto& [installation, section, isServer] : m_watched)
+    for (const auto& [installation, section, isServer, profile] : m_watched)
     {
         const auto& machine = installation->environment.machine;
         NodeGroupRow row;
@@ -334,24 +347,6 @@ ProgramResults::MakeNodes() const
             SetPacingCells(row, *application, m_end);
         }
         AddRow(table, row);
-    }
-    return table;
-}
-
-CsvTable
-ProgramResults::MakeCharges() const
-{
-    std::map<std::pair<std::string, std::string>, std::set<ChargedOperations::Entry>> charged;
-    for (const auto& watched : m_watched)
-    {
-        const auto& installation = *PeekPointer(watched.installation);
-        const auto& profile = installation.environment.machine.profile->GetName();
-        charged[{installation.role, profile}].merge(installation.charged->GetAll());
-    }
-    auto table = MakeCsvTable(ChargeRow::Describe());
-    for (const auto& [user, operations] : charged)
-    {
-        AddChargeRows(table, {run, user.first, user.first, user.second, {}, {}}, operations);
     }
     return table;
 }

@@ -7,6 +7,7 @@
 #ifndef PROGRAM_RESULTS_H
 #define PROGRAM_RESULTS_H
 
+#include "ns3/charge-table.h"
 #include "ns3/connection-events.h"
 #include "ns3/cost-rows.h"
 #include "ns3/event-log.h"
@@ -134,19 +135,20 @@ class ProgramResults
         Ptr<Installation> installation;
         std::string section;
         bool isServer;
+        std::string profile; //!< the name or path of its host profile
     };
 
     void PlanEnd();
     void CheckIsRecorded() const;
     void Finish(); //!< only the first call has an effect
     CsvTable MakeNodes() const;
-    CsvTable MakeCharges() const;
 
     std::vector<std::unique_ptr<System>> m_systems;
     std::vector<Watched> m_watched;
     std::set<std::string> m_names;                                    //!< of these
     std::multimap<std::string, std::function<std::string()>> m_waits; //!< by name
     std::vector<ProfileRow> m_costs;
+    ChargeTable m_charges;
     std::map<std::string, std::string> m_digests; //!< by name
     const CsvTable* m_load{nullptr};              //!< null until Finish
     std::map<std::string, std::string> m_profiles;

@@ -6,15 +6,11 @@
 
 #include "cost-models.h"
 
-#include "ns3/host-helper.h"
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
 
-#include <map>
-#include <set>
-#include <tuple>
 #include <utility>
 
 namespace ns3
@@ -130,42 +126,6 @@ CollectCosts(const ScenarioPoint& point, const NetworkDescription& network)
         hosts.AddSpeed(host);
     }
     return costs;
-}
-
-void
-AddChargeRows(CsvTable& table, ChargeRow row, const std::set<ChargedOperations::Entry>& operations)
-{
-    for (const auto& [operation, bits] : operations)
-    {
-        row.operation = GetCryptoOperationName(operation);
-        row.keyBits = bits > 0 ? std::optional<uint64_t>(bits) : std::nullopt;
-        AddRow(table, row);
-    }
-}
-
-CsvTable
-MakeChargeTable(const HostHelper& hosts, const NetworkDescription& network, uint64_t run)
-{
-    using User = std::tuple<std::string, std::string, std::string>; // role, host and profile
-    std::map<User, std::set<ChargedOperations::Entry>> charged;
-    for (const auto& [node, operations] : hosts.GetCharges())
-    {
-        if (const auto* nodes = network.Find(node))
-        {
-            const auto& host = *nodes->host;
-            charged[{nodes->set->role, host.name, ProfilePlace::NameOf(host.profile)}].merge(
-                operations->GetAll());
-        }
-    }
-    auto table = MakeCsvTable(ChargeRow::Describe());
-    for (const auto& [user, operations] : charged)
-    {
-        ChargeRow row;
-        row.run = run;
-        std::tie(row.role, row.host, row.profile) = user;
-        AddChargeRows(table, row, operations);
-    }
-    return table;
 }
 
 } // namespace iotledger

@@ -9,7 +9,6 @@
 
 #include "ns3/cost-properties.h"
 #include "ns3/cost-rows.h"
-#include "ns3/crypto-profile.h"
 #include "ns3/profile-file.h"
 
 #include <map>
@@ -25,7 +24,6 @@ namespace ns3
 namespace iotledger
 {
 
-class HostHelper;
 class NetworkDescription;
 class ScenarioPoint;
 struct NodeDescription;
@@ -94,14 +92,6 @@ std::string FindLinkEntry(const ScenarioValue& network,
 
 /// @return the costs of all sections of a scenario, and those of its hosts and links. Internal.
 CostDescription CollectCosts(const ScenarioPoint& point, const NetworkDescription& network);
-
-/// @return the rows of charges.csv, for the nodes that @p hosts has placed. Internal.
-CsvTable MakeChargeTable(const HostHelper& hosts, const NetworkDescription& network, uint64_t run);
-
-/// Adds a row to charges.csv for each operation. @param row has the other cells
-void AddChargeRows(CsvTable& table,
-                   ChargeRow row,
-                   const std::set<ChargedOperations::Entry>& operations);
 
 } // namespace iotledger
 } // namespace ns3

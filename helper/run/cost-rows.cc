@@ -116,6 +116,9 @@ ChargeRow::Describe()
             "The operation as the profile names it, such as ecdsa-p256-sign."),
         Column("key_bits", &Row::keyBits, "",
             "Size of the RSA key or of the modulus of modexp in bits. Empty for other operations."),
+        Column("unknown", &Row::unknown, "",
+            "If the cost is unknown for the profile's machine, where the charged time comes from, "
+            "such as: taken from raspberry-pi-4. Otherwise empty."),
     });
     return table;
 }

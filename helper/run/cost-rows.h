@@ -73,6 +73,7 @@ struct ChargeRow
     std::string profile;
     std::string_view operation;
     std::optional<uint64_t> keyBits;
+    std::string unknown;
 };
 
 } // namespace iotledger

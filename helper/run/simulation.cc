@@ -9,7 +9,7 @@
 #include "ns3/access-links.h"
 #include "ns3/application.h"
 #include "ns3/battery-recorder.h"
-#include "ns3/cost-models.h"
+#include "ns3/charge-table.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
@@ -23,6 +23,7 @@
 #include "ns3/network-waits.h"
 #include "ns3/partition.h"
 #include "ns3/priority-queue-scheduler.h"
+#include "ns3/profile-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
@@ -139,6 +140,11 @@ Simulation::Start(const std::string& folder)
         added.part->Install(added.section->streams * STREAMS_OF_A_PART);
     }
     WatchMachines();
+    m_charges = std::make_unique<ChargeTable>();
+    for (const auto& nodes : m_network.description->GetGroups())
+    {
+        m_charges->ReadProfile(nodes.host->profile);
+    }
     if (!m_network.scenario.Get<BatterySpecs>().empty())
     {
         m_network.batteries =
@@ -343,6 +349,20 @@ Simulation::Finish()
         added.part->Describe(statistics);
         added.part->Write(m_folder);
     }
+    for (const auto& [node, operations] : m_network.hosts.GetCharges())
+    {
+        if (const auto* nodes = m_network.description->Find(node))
+        {
+            const auto& host = *nodes->host;
+            m_charges->Add({nodes->set->role, host.name, ProfilePlace::NameOf(host.profile)},
+                           host.profile,
+                           *operations);
+        }
+    }
+    for (auto& warning : m_charges->GetWarnings())
+    {
+        statistics.diagnostics.push_back(std::move(warning));
+    }
     statistics.warnings = ToLines(statistics.diagnostics);
     // Each partition describes all nodes, and their tables are appended.
     const bool isFirst = !m_network.partition || m_network.partition->GetOwn() == 0;
@@ -356,8 +376,7 @@ Simulation::Finish()
     load.Write(m_folder + "/load.csv");
     m_network.load.GetWaits().GetTable().Write(m_folder + "/waits.csv");
     m_networkWaits->Stop();
-    MakeChargeTable(m_network.hosts, *m_network.description, m_network.run)
-        .Write(m_folder + "/charges.csv");
+    m_charges->MakeTable(m_network.run).Write(m_folder + "/charges.csv");
     if (m_network.batteries)
     {
         m_network.batteries->Finish(m_network.run).Write(m_folder + "/battery.csv");

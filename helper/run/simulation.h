@@ -22,6 +22,7 @@ namespace ns3
 namespace iotledger
 {
 
+class ChargeTable;
 class NetworkWaits;
 /**
  * @ingroup iot-ledger
@@ -125,6 +126,7 @@ class Simulation
     World m_world; //!< first, so that it is destroyed last
     SharedNetwork m_network;
     std::shared_ptr<NetworkWaits> m_networkWaits;
+    std::unique_ptr<ChargeTable> m_charges;
     std::vector<Added> m_parts;
     const SectionDescription* m_section{nullptr}; //!< that adds its parts now
     std::string m_folder;

@@ -39,6 +39,11 @@ ReadOrigin(const ProfileValue& row)
             estimated->Refuse("true, false or intercept");
         }
     }
+    if (const auto base = row.Find("base")) // ChargeTable warns of such a cost
+    {
+        base->GetText();
+        return CostOrigin::ESTIMATED;
+    }
     if (const auto samples = row.Find("samples"))
     {
         samples->GetNumber(1e12);
@@ -201,13 +206,14 @@ CryptoProfile::ReadRow(const ProfileValue& value, CostKind kind) const
     Row row{};
     if (kind == CostKind::BY_BYTES)
     {
-        value.CheckKeys({"intercept", "perByte", "factors", "samples", "source", "estimated"});
+        value.CheckKeys(
+            {"intercept", "perByte", "factors", "samples", "source", "estimated", "base"});
         row.fixed = value.Get("intercept").GetTime();
         row.perByte = value.Get("perByte").GetTimePerByte();
     }
     else
     {
-        value.CheckKeys({"cost", "factors", "samples", "source", "estimated"});
+        value.CheckKeys({"cost", "factors", "samples", "source", "estimated", "base"});
         row.fixed = value.Get("cost").GetTime();
     }
     const auto factors = value.Get("factors");

@@ -171,6 +171,86 @@ def test_a_doubtful_result_has_a_warning(text, warning):
     assert warning in given
 
 
+VERSION = "OpenSSL 1.1.1w  11 Sep 2023\n"
+# Four processes decrypt 800 times per second, so one takes 5 ms.
+SUM = VERSION + "  sign  verify  sign/s verify/s\nrsa 2048 bits 0.001250s 0.000031s 800.0 32000.0\n"
+SINGLE = VERSION + "256 bits ecdsa (nistp256) 0.0002s 0.0005s 5000.0 2000.0\n"
+OTHER = VERSION + "type 16 bytes\nmd5 1000.00k\n"
+CHILDREN = "".join(f"Forked child {number}\n" for number in range(4))
+MULTI = "openssl speed -multi 4 rsa2048"
+PLAIN = "openssl speed ecdsap256"
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        f"$ {MULTI}",
+        "OpenSSL> speed -multi 4 rsa2048",
+        "OpenSSL&gt;speed rsa2048 -multi 4",
+        f"pi@multi:~/multi $ sudo nice {MULTI} 2>&1 | tee multi.txt",
+        r'PS C:\> & "C:\Program Files\openssl.exe" speed -multi 4 rsa2048',
+        "# ${SSL} speed -elapsed -multi 4 rsa2048",
+        f"The board is multi-core, so I ran `{MULTI}`",
+        f"About openssl speed -multi 4\n$ {MULTI}",
+        *(MULTI.replace("-", dash) for dash in ("--", "–", "—", "‑", "−", "&ndash;", "\u200b-")),
+        *(MULTI.replace(" 4", value) for value in ("=4", " '4'", " “4”", "\u00a04", " 2 -multi 4")),
+        "$ openssl speed \\\n    -multi 4 rsa2048",
+        "$ openssl speed \\ \r\n> -multi \\\r\n> 4 rsa2048",
+        "$ openssl \\\n speed \\\n\n -multi 4 rsa2048",
+        "C:\\> openssl speed ^\nMore? -multi 4 rsa2048",
+        "PS> openssl speed `\n>> -multi 4 rsa2048",
+        f"With -multi:\n{CHILDREN}",
+        f"openssl speed -multi $(nproc) rsa2048\n{CHILDREN}",
+    ],
+)
+def test_multi_is_read_however_the_command_is_written(command):
+    output = speed_output.read(f"{command}\n{SUM}", "file")
+    assert output.timings[Operation("rsa-oaep-decrypt", 2048)].seconds == {0: pytest.approx(0.005)}
+    assert "one process of -multi" in output.warnings[0]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"$ {MULTI}\n{SUM}$ {PLAIN}\n{SINGLE}",
+        f"OpenSSL> speed ecdsap256\n{SINGLE}OpenSSL> speed -multi 4 rsa2048\n{SUM}",
+        f"OpenSSL> speed -multi 4 rsa2048\n{SUM}OpenSSL> speed ecdsap256\n{SINGLE}",
+        f"{MULTI} && {PLAIN}\n{SUM}{SINGLE}",
+        f"{PLAIN}; \\\n{MULTI}\n{SINGLE}{SUM}",
+        f"openssl speed -multi 2 md5; {PLAIN}; {MULTI}\n{OTHER}{SINGLE}{SUM}",
+        f"for a in md5 rsa2048; do openssl speed -multi 4 $a; done\n{OTHER}{SUM}{PLAIN}\n{SINGLE}",
+        f"{MULTI}\n{PLAIN}\n{CHILDREN}{SUM}{SINGLE}",
+    ],
+)
+def test_multi_applies_only_to_its_own_command(text):
+    timings = speed_output.read(text, "file").timings
+    names = (Operation("rsa-oaep-decrypt", 2048), Operation("ecdsa-p256-sign"))
+    assert [timings[name].seconds[0] for name in names] == pytest.approx([0.005, 0.0002])
+
+
+@pytest.mark.parametrize(
+    "text, line",
+    [
+        (f"With -multi 4:\n{SUM}", 1),
+        (f"{SUM}That was with multi 4.", 4),
+        (f"{SUM}$ {MULTI}", 4),
+        (f"$ openssl speed\n  -multi 4 rsa2048\n{SUM}", 2),
+        (f"$ openssl speed - multi 4 rsa2048\n{SUM}", 1),
+        (f"$ openssl speed â€“multi 4 rsa2048\n{SUM}", 1),
+        (f"OPTIONS='-multi 4'\nopenssl speed $OPTIONS rsa2048\n{SUM}", 1),
+        (f"{MULTI}\n{PLAIN}\n{SUM}{SINGLE}", 1),
+        (f"{PLAIN}\n{MULTI}\n{SINGLE}{SUM}", 2),
+        (f"{PLAIN}; {MULTI}\n{(SINGLE + SUM).replace(VERSION, '')}", 1),
+        (f"for a in md5 rsa2048\ndo openssl speed -multi 4 $a\ndone\n{OTHER}{SUM}", 2),
+    ],
+)
+def test_a_multi_that_may_apply_to_any_result_is_refused(text, line, capfd):
+    assert convert(text) == 2
+    (error,) = capfd.readouterr().err.splitlines()
+    assert f"board.txt:{line}: expected each result directly below its command" in error
+    assert not Path("board.yaml").exists()
+
+
 def test_the_profile_has_the_measured_times_and_scales_the_others(capfd):
     assert convert(TABLES, encoding="utf-16") == 0
 
@@ -220,9 +300,12 @@ def test_the_printed_command_has_only_what_that_openssl_knows(version, offered, 
         (GCM.replace("16 ", "1024 "), [], "board.txt:2: expected different block sizes"),
         (GCM[:-7], [], "board.txt:2: expected a throughput"),
         ("openssl speed -multi $(nproc)\n" + RSA, [], "board.txt:2: expected the number of"),
+        ("openssl speed -multi-4\n" + RSA, [], "board.txt:2: expected the number of"),
         ("+F2:2:2048:0.000001:2.0", [], "board.txt: operations.rsa-keygen"),
         pytest.param(" " * (5 << 20), [], "board.txt: expected at most 4 MB", id="large"),
         (RSA, ["-o", "board.txt"], "board.txt: expected another file"),
+        (RSA, ["--base", "pi"], "--base: "),
+        (RSA, ["--base", "board.yaml"], "--base: "),
         (RSA, ["--duration", "1s"], "--duration: expected no --speed"),
     ],
 )
@@ -320,7 +403,7 @@ def test_a_short_calibration_scales_the_generation_of_large_keys():
 def test_key_generation_follows_the_scaled_private_operation(tmp_path):
     ratios = []
     for text in (
-        "aes-128-gcm 70000.00k 200000.00k 400000.00k 500000.00k 600000.00k 650000.00k",
+        "256 bits ecdsa (nistp256) 0.0000s 0.0001s 25000.0 8000.0",
         "rsa 2048 bits 0.002000s 0.000100s 500.0 10000.0",
     ):
         (tmp_path / "speed.txt").write_text(f"version: 3.0.2\n{text}\n")

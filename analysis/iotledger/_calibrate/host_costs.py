@@ -8,6 +8,7 @@ from __future__ import annotations
 import math
 import statistics
 from dataclasses import dataclass
+from enum import Enum
 from pathlib import Path
 from typing import Any, Iterable, Iterator
 
@@ -20,7 +21,22 @@ from .._store.profile_facts import BY_KEY_SIZE
 RECORD_BYTES = 16_384  # the largest TLS record (RFC 8446, section 5.1)
 FIELD_BYTES = 64  # the size of an operation that is named without one (OperationCost)
 PERCENTILES = [(percent + 0.5) / 100 for percent in range(100)]
+NOT_MEASURED = "not measured"  # begins the source of a row from a base profile
 TOLERANCE = 0.2  # the relative accuracy that a calibration aims at
+
+
+class Family(Enum):
+    """A processor can have instructions for one family and not for another, so the costs of one
+    say nothing about those of another.
+    """
+
+    PUBLIC_KEY = "public-key"
+    CIPHER = "cipher"
+    HASH = "hash"
+    SOCKET = "socket"
+
+
+FAMILIES = {"aes": Family.CIPHER, "sha": Family.HASH, "hmac": Family.HASH, "socket": Family.SOCKET}
 
 
 @dataclass(frozen=True)
@@ -29,6 +45,11 @@ class Operation:
 
     name: str
     bits: int = 0  # of an RSA key or a modulus
+
+    @property
+    def family(self) -> Family:
+        """The family of its algorithm."""
+        return FAMILIES.get(self.name.partition("-")[0], Family.PUBLIC_KEY)
 
     def __str__(self) -> str:
         return f"{self.name} {self.bits}" if self.bits else self.name
@@ -56,6 +77,10 @@ class HostCosts:
         self.path = path.absolute()
         loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
         content = yaml.load(decode(path.read_bytes()), loader)
+        if isinstance(content["operations"], str):  # the name of the profile that has them
+            content = yaml.load(
+                decode(find_host_profile(content["operations"]).read_bytes()), loader
+            )
         self.quantiles = [float(level) for level in content["quantiles"]]
         self.rows: dict[Operation, dict[str, Any]] = {}
         for name, entry in content["operations"].items():
@@ -78,6 +103,26 @@ class HostCosts:
         """Return whether a cost was derived from another one."""
         return bool(self.rows[operation].get("estimated") == "true")
 
+    def describe_origin(self, operation: Operation) -> str:
+        """Return whether a cost is measured, scaled, estimated or unknown."""
+        if "base" in self.rows[operation]:
+            return "unknown"
+        if self.rows[operation].get("source", "").startswith(NOT_MEASURED):
+            return "estimated"
+        return "scaled" if self.is_scaled(operation) else "measured"
+
+    def describe_unknown(self) -> Iterator[str]:
+        """Yield a sentence about the unknown costs that were taken from each other profile."""
+        families: dict[str, dict[str, None]] = {}
+        for operation, row in self.rows.items():
+            if "base" in row:
+                families.setdefault(row["base"], {})[operation.family.value] = None
+        for base, names in families.items():
+            yield (
+                f"the {listed(list(names))} costs of this machine are unknown, and were taken from "
+                f"{base}; a run that charges them warns"
+            )
+
     def describe_uncertain(self) -> Iterator[str]:
         """Yield a sentence for each sampled row whose median is less certain than TOLERANCE."""
         for operation, row in self.rows.items():
@@ -89,6 +134,16 @@ class HostCosts:
                         f"{operation} rests on {samples:.0f} samples, so its median may be "
                         f"{human(low, 's')} to {human(high, 's')}"
                     )
+
+
+def find_host_profile(name_or_path: str) -> Path:
+    """Return the file of a host profile. @throws ValueError if the simulator does not accept it"""
+    from .._core import find_profile, host_costs
+
+    host_costs(name_or_path, "", 0, [])  # its error names the bundled profiles, or a wrong line
+    place = find_profile("crypto.profile", name_or_path, ".")
+    assert place, "the simulator has just read it"
+    return Path(place.path)
 
 
 def list_operations(operations: Iterable[Operation]) -> str:

@@ -39,7 +39,15 @@ BULK = rf"(?<![\w-])((?:id-)?aes-?(?:128|256)[- ](?:cbc|gcm)|sha(?:2?-)?(?:1|256
 NAMED = r"(?<![\w-])(rsa\d{3,4}|ecp-256|x25519|ml-?kem-?(?:512|768|1024)|ml-?dsa-?(?:44|65|87))"
 CURVE = r"ecdsa ?\(nistp256\)|ecdh ?\((?:nistp256|x25519)\)|eddsa ?\(ed25519\)"
 CLASSIC = rf"\b(rsa \d{{3,4}} bits?|{CURVE})"
-COMMAND = r"openssl[\w.\"-]{0,12} speed\b"
+CONTINUATION = r"[\\^]\n+(?:> ?|more\? )*"  # of a line in sh or cmd.exe, with the next prompt
+PROGRAM = rf"openssl[\w.\"'}})-]{{0,12}}(?: | ?> ?| {CONTINUATION})"  # or OpenSSL's own prompt
+COMMAND = rf"(?:{PROGRAM}speed\b|(?<![\w-])speed(?= --?[a-z]))"  # options show it with any program
+MULTI = r"(?<![a-z@/])multi(?![a-z]|[-_./][a-z])"  # not in a word such as multi-core, or in a path
+OPTION = r"(?<![\w-])--?"
+VALUE = r"[ =\\]*[\"'“‘]?([\w-]{0,40})"
+
+# Blogs and word processors replace hyphens, and add characters without a width.
+TYPOGRAPHY = str.maketrans("‐‑‒–—―−﹣－", "-" * 9, "\u00ad\u200b\u200c\u200d\u2060\ufeff")
 
 
 class Rank(IntEnum):
@@ -89,8 +97,12 @@ def read_file(path: Path) -> SpeedOutput:
 
 def read(text: str, file: str) -> SpeedOutput:
     """Return the timings in a text. @throws Mismatch if there are none, or a row is damaged"""
-    lines = re.split(r"\r{0,2}\n|\r", MARKUP.sub(" ", text))
-    plain = "\n".join(" ".join(html.unescape(line).lower().split()) for line in lines)
+    text = re.sub(r"\r{0,2}\n|\r", "\n", text)
+    text = re.sub(r"(?m)(?<=[^`\s] )`[ \t]*$", "^", text)  # continues a line in PowerShell
+    lines = [
+        html.unescape(line).translate(TYPOGRAPHY) for line in MARKUP.sub(" ", text).split("\n")
+    ]
+    plain = "\n".join(" ".join(line.lower().split()) for line in lines)
     plain = re.sub(r"(?<=\d)[,'’](?=\d{3}(?:[,'’]\d{3}){0,3}\.\d)", "", plain)  # in 1,234.5
     return _Reader(file).read(plain)
 
@@ -100,15 +112,19 @@ class _Run:
     """What is known of one run of `openssl speed`."""
 
     arguments: str = ""
+    line: int = 0  # of its command; 0 if it has none
+    is_repeated: bool = False  # by a loop
+    follows_multi: int = 0  # the line of an earlier -multi that may apply to this run too
     blocks: list[int] = field(default_factory=list)  # [B]
     children: int = 0  # of -multi, as far as the output shows them
     algorithm: str = ""  # the latest that -multi has named; its totals may say only "evp"
+    has_output: bool = False
     has_results: bool = False
 
     def option(self, name: str) -> str | None:
         """Return the word after an option, or None if the command does not have the option."""
-        found = re.search(rf" --?{name}\b[ =]?\"?([\w-]{{0,40}})", self.arguments)
-        return found[1] if found else None
+        values = re.findall(rf"{OPTION}{name}(?![a-z]){VALUE}", self.arguments)
+        return str(values[-1]) if values else None
 
 
 class _Reader:
@@ -116,7 +132,11 @@ class _Reader:
         self._file = file
         self._line = 1
         self._run = _Run()
-        self._commands: list[str] = []  # the arguments of the next runs of the same command line
+        self._next_runs: list[_Run] = []  # of the same command line
+        self._options_ahead = 0  # how often that line still has the option -multi
+        self._loose_multis: list[int] = []  # lines with a `multi` that may apply to any result
+        self._result_line = 0  # of the latest result
+        self._has_single_result = False  # whether a result was taken as that of a single process
         self._library = ""
         self._timings: dict[Operation, list[Timing]] = {}
         self._warnings: dict[str, int] = {}  # with the first line that each applies to
@@ -124,7 +144,9 @@ class _Reader:
     def read(self, text: str) -> SpeedOutput:
         took = rf"[^:\n]{{0,40}}? in ({NUMBER})s"
         readers: dict[str, Callable[..., None]] = {
-            rf"{COMMAND}(.*)": self._read_command,
+            rf"{COMMAND}((?:{CONTINUATION}|.){{0,4096}})": self._read_command,
+            MULTI: self._read_multi,
+            r"\d\.(?:\d\dk|\d{4,6}s)\b": self._read_cell,
             r"\bdoing \S+ (?:\S+ ){0,6}for \d|\+dtp?:|built on:": self._begin_run,
             r"\b(openssl|libressl|(?<!\w )version:) (\d\.\d{1,2}\.\d{1,2}[a-z]{0,2})\b"
             r"(?= \d+ \w{3} \d{4}|.{0,40}\s+\W{0,9}built on)": self._read_version,
@@ -151,6 +173,17 @@ class _Reader:
             self._line += text.count("\n", position, match.start())
             position = match.start()
             readers[match.re.pattern](*match.groups(""))
+        self._end_command(_Run())
+        if self._loose_multis and self._has_single_result:
+            raise Mismatch(
+                "each result directly below its command, because the text has 'multi'",
+                "a result that may be the sum of several processes",
+                hint="write its command above each output, as in 'openssl speed -multi 4 rsa2048', "
+                "and delete any other 'multi'",
+                file=self._file,
+                line=min(self._loose_multis),
+                is_quoted=False,
+            )
         if not self._timings:
             algorithms = "RSA, P-256, X25519, Ed25519, AES-CBC/GCM, SHA-1/256/512 or HMAC-SHA-256"
             expected = f"results of 'openssl speed' for {algorithms}"
@@ -165,21 +198,56 @@ class _Reader:
         return SpeedOutput(timings, self._library, warnings)
 
     def _read_command(self, rest: str) -> None:
-        first, *self._commands = re.split(COMMAND, shortened(rest, 4096))
-        self._run = _Run(first)
+        rest = re.sub(CONTINUATION, " ", rest)
+        commands = re.split(COMMAND, rest)
+        runs = [_Run(re.split(r";|&&| #", command)[0], self._line) for command in commands]
+        runs[-1].is_repeated = len(runs) == 1 and bool(re.search(r"; ?done\b", rest))
+        self._end_command(runs[0])
+        self._run, *self._next_runs = runs
+        self._options_ahead = sum(len(re.findall(OPTION + MULTI, run.arguments)) for run in runs)
+
+    def _end_command(self, following: _Run) -> None:
+        """Note each -multi whose output has not followed, unless the next command repeats it."""
+        for run in (self._run, *self._next_runs):
+            if not run.has_output and run.option("multi") not in (None, following.option("multi")):
+                self._loose_multis.append(run.line)
+
+    def _read_multi(self) -> None:
+        if self._options_ahead:
+            self._options_ahead -= 1
+        else:
+            self._loose_multis.append(self._line)
+
+    def _read_cell(self) -> None:
+        """Handle a result of any algorithm, even of one that no profile has."""
+        self._run.has_output = self._run.has_results = True
+        self._result_line = self._line
 
     def _begin_run(self) -> None:
         """Handle text that precedes a run's results."""
-        if self._run.has_results:
-            of_loop = self._run.arguments if "; done" in self._run.arguments else ""
-            self._run = _Run(self._commands.pop(0) if self._commands else of_loop)
+        ended = self._run
+        if ended.has_results:
+            if self._next_runs:
+                self._run = self._next_runs.pop(0)
+            elif ended.is_repeated:
+                self._run = _Run(ended.arguments, ended.line, is_repeated=True)
+            else:
+                self._run = _Run()
+                # The command may have run again, unless it shows its processes each time.
+                if ended.option("multi") is not None and not ended.children:
+                    self._run.follows_multi = ended.line
+        self._run.has_output = True
 
     def _read_version(self, product: str, version: str) -> None:
+        self._begin_run()
         self._library = f"{'LibreSSL' if product == 'libressl' else 'OpenSSL'} {version}"
 
     def _read_child(self, number: str) -> None:
         self._begin_run()
         self._run.children = max(self._run.children, int(number) + 1)
+        # This output explains the word since the latest result.
+        while self._loose_multis and self._loose_multis[-1] > self._result_line:
+            self._loose_multis.pop()
 
     def _read_algorithm(self, name: str) -> None:
         self._run.algorithm = name
@@ -277,12 +345,17 @@ class _Reader:
         """Return the number of processes whose sum a result is, and its rank."""
         if is_of_child:
             return 1, Rank.PROCESS
-        self._run.has_results = True
+        self._read_cell()
         multi = self._run.option("multi")
         processes = max(self._run.children, int(multi) if multi and multi.isdecimal() else 0)
         if multi is not None and not processes:
             raise self._refuse("the number of processes after -multi", self._run.arguments)
-        return (processes, Rank.SUM) if processes else (1, Rank.RESULT)
+        if processes:
+            return processes, Rank.SUM
+        self._has_single_result = True
+        if self._run.follows_multi:
+            self._loose_multis.append(self._run.follows_multi)
+        return 1, Rank.RESULT
 
     def _name_bulk(self, name: str) -> Operation | None:
         chosen = self._run.option("evp")

@@ -1,7 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes a host profile from the timings of `openssl speed`, and scales the costs that they lack."""
+"""Makes a host profile from the timings of `openssl speed`.
+
+A cost that they lack is scaled from one of the same family. Without any, it is unknown, and a base
+profile supplies its figures.
+"""
 
 from __future__ import annotations
 
@@ -16,17 +20,17 @@ from typing import Any, Iterable
 import yaml
 
 from .._base.places import PROFILES
-from .host_costs import FIELD_BYTES, RECORD_BYTES, HostCosts, Operation
+from .host_costs import FIELD_BYTES, NOT_MEASURED, RECORD_BYTES, Family, HostCosts, Operation
 from .speed_output import Rank, SpeedOutput
 
-# For an operation that was not measured: those with the most similar work, best first.
+# For an operation that was not measured: the most similar ones of its family, best first.
 RELATIVES: dict[str, list[str]] = {
     "rsa-keygen": ["rsa-oaep-decrypt"],  # both are modular exponentiations
     "rsa-oaep-encrypt": ["rsa-oaep-encrypt"],
-    "aes-*-gcm-*": ["aes-*-gcm-*", "aes-*", "sha-256", "sha-*"],
-    "aes-*": ["aes-*-cbc-*", "aes-*", "sha-256", "sha-*"],
-    "sha-*": ["sha-256", "hmac-*", "sha-*", "aes-*"],
-    "hmac-*": ["sha-256", "sha-*", "aes-*"],
+    "aes-*-gcm-*": ["aes-*-gcm-*"],
+    "aes-*": ["aes-*-cbc-*"],
+    "sha-*": ["sha-256", "hmac-*"],
+    "hmac-*": ["sha-256"],
     "ed25519-*": ["ed25519-sign", "x25519-*", "ecdsa-p256-verify", "ec*"],
     "ecdsa-p256-keygen": ["ecdsa-p256-sign", "ec*"],
     "ec-p256-add": ["ec-p256-multiply", "ecdsa-p256-verify", "ec*", "x25519-*"],
@@ -36,15 +40,18 @@ RELATIVES: dict[str, list[str]] = {
     "ml-*": ["ml-*"],
     "*": [],
 }
-LAST_RELATIVES = ["rsa-oaep-decrypt", "ecdsa-p256-verify", "*-derive", "sha-256", "sha-*", "*"]
+LAST_RELATIVES = ["rsa-oaep-decrypt", "ecdsa-p256-verify", "*-derive", "*"]
+LARGE_BYTES = 1_000_000  # so many that a time in whole nanoseconds gives the cost per byte
 RANDOM_SEARCHES = re.compile(r"rsa-keygen|ml-dsa-\d+-sign")  # the others take constant time
 
 
 class SpeedProfile:
     """The profile of the machine that printed an output."""
 
-    def __init__(self, output: SpeedOutput):
+    def __init__(self, output: SpeedOutput, base: HostCosts):
+        """@param base supplies the costs that are unknown"""
         self._output = output
+        self._base = base
         self._server = HostCosts(PROFILES / "x86-server.yaml")
         self._board = HostCosts(PROFILES / "raspberry-pi-4.yaml")
         numbers = re.findall(r"\d+", output.library) if "OpenSSL" in output.library else []
@@ -54,10 +61,11 @@ class SpeedProfile:
         """Return the profile's text. @param file the name of the output's file"""
         operations: dict[str, Any] = {}
         for operation in self._server.rows:
-            if operation.bits:
-                operations.setdefault(operation.name, {})[operation.bits] = self._row(operation)
-            else:
-                operations[operation.name] = self._row(operation)
+            row = self._row(operation)
+            if row and operation.bits:
+                operations.setdefault(operation.name, {})[operation.bits] = row
+            elif row:
+                operations[operation.name] = row
         profile = {
             "format": 1,
             "name": name,
@@ -90,6 +98,7 @@ class SpeedProfile:
         return f"sh -xc '{loop}' >> {shlex.quote(str(file))} 2>&1"
 
     def _row(self, operation: Operation) -> dict[str, Any]:
+        """Return an operation's row, which is empty if not even the base profile has its cost."""
         timing = self._output.timings.get(operation)
         has_bytes = "perByte" in self._server.rows[operation]
         if timing:
@@ -98,14 +107,34 @@ class SpeedProfile:
             if has_bytes and len(seconds) == 1:
                 seconds, _ = self._scale(operation, operation)
                 origin["estimated"] = "intercept"
-        else:
-            relative = _find_relative(operation, self._output.timings)
+        elif relative := _find_relative(operation, self._output.timings):
             seconds, reference = self._scale(operation, relative)
             source = f"scaled from {relative} by the ratio in {reference}"
             origin = {"source": source, "estimated": True}
+        else:
+            return self._take_from_base(operation, has_bytes)
         costs = _fit_line(seconds) if has_bytes else {"cost": seconds[0]}
         written = {key: _format_time(time) for key, time in costs.items()}
         return {**written, "factors": self._factors(operation), **origin}
+
+    def _take_from_base(self, operation: Operation, has_bytes: bool) -> dict[str, Any]:
+        """Return a row with the distribution of the base profile, if that has the operation."""
+        times = self._base.costs(operation, [0.5, *self._server.quantiles], LARGE_BYTES)
+        if not times:
+            return {}
+        median, *quantiles = times
+        costs = {"cost": median}
+        if has_bytes:
+            (intercept,) = self._base.costs(operation, [0.5], 0)
+            costs = {"intercept": intercept, "perByte": (median - intercept) / LARGE_BYTES}
+        row: dict[str, Any] = {key: _format_time(time) for key, time in costs.items()}
+        row["factors"] = [round(time / median, 4) if median else 1 for time in quantiles]
+        base = self._base.path.stem
+        row.update(source=f"{NOT_MEASURED}; taken from {base}", estimated=True)
+        # No output has sockets, so they are an estimate in each of these profiles.
+        if operation.family is not Family.SOCKET:
+            row["base"] = base
+        return row
 
     def _scale(self, operation: Operation, relative: Operation) -> tuple[dict[int, float], str]:
         """Return times [s] by block size, and the name of the profile whose ratio gave them."""
@@ -162,7 +191,10 @@ def to_arguments(operation: Operation, version: tuple[int, ...] = ()) -> str:
     }.get(operation.name, "")
 
 
-def _find_relative(operation: Operation, measured: Iterable[Operation]) -> Operation:
+def _find_relative(operation: Operation, measured: Iterable[Operation]) -> Operation | None:
+    # Like public-key operations, the kernel's TCP uses a processor's general instructions.
+    family = Family.PUBLIC_KEY if operation.family is Family.SOCKET else operation.family
+    relatives = [other for other in measured if other.family is family]
     kind = next(pattern for pattern in RELATIVES if fnmatchcase(operation.name, pattern))
     patterns = RELATIVES[kind] + LAST_RELATIVES
     # RSA's private operation consists of two exponentiations of half its size.
@@ -173,7 +205,7 @@ def _find_relative(operation: Operation, measured: Iterable[Operation]) -> Opera
         differing_words = set(other.name.split("-")) ^ set(operation.name.split("-"))
         return preference, len(differing_words), abs(other.bits - bits)
 
-    return min(measured, key=distance)
+    return min(relatives, key=distance, default=None)
 
 
 def _fit_line(seconds: dict[int, float]) -> dict[str, float]:

@@ -18,6 +18,8 @@ from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
 from .errors import DONE, FAILED, BadInput, one_line, printable, require_linux, warn
 
+BASE = "raspberry-pi-4"  # the default of --base
+
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
@@ -42,6 +44,12 @@ def add_parser(commands: Commands) -> None:
         type=to_path,
         help="measure nothing, but read the output of 'openssl speed' on any machine from this "
         "file, which may contain other text (at most 4 MB)",
+    )
+    calibrate.add_argument(
+        "--base",
+        metavar="PROFILE",
+        help="with --speed, the host profile that supplies the public-key, cipher or hash costs if "
+        f"the output has none of them (default: {BASE})",
     )
     calibrate.add_argument(
         "--duration",
@@ -118,6 +126,8 @@ def _check_combination(options: argparse.Namespace) -> None:
     for name in (*kinds, "openssl", "extend", "duration"):
         if kind not in (None, name) and getattr(options, name):
             raise BadInput(f"--{name}: expected no --{kind} with it")
+    if options.base is not None and kind != "speed":
+        raise BadInput("--base: expected --speed with it")
     if len(options.speed or ()) > 1:
         raise BadInput("--speed: expected one file; join the outputs of a machine with cat")
     for name in ("hold_out", "settings", "seed", "jobs"):
@@ -142,7 +152,7 @@ def execute(options: argparse.Namespace) -> int:
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
     if options.speed:
-        calibrate_host.convert(options.speed[0], output)
+        calibrate_host.convert(options.speed[0], output, options.base or BASE)
         return DONE
     paths = {"openssl": options.openssl, "extend": options.extend}
     keywords: dict[str, str | float] = {name: str(path) for name, path in paths.items() if path}

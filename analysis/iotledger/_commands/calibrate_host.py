@@ -16,7 +16,13 @@ from .._base.places import PROFILES
 from .._base.refusals import without_place
 from .._base.text import WIDTH, human, print_table
 from .._calibrate import speed_output
-from .._calibrate.host_costs import MAIN_FIGURES, HostCosts, Operation, list_operations
+from .._calibrate.host_costs import (
+    MAIN_FIGURES,
+    HostCosts,
+    Operation,
+    find_host_profile,
+    list_operations,
+)
 from .._calibrate.speed_profile import SpeedProfile
 from .common import simulator
 from .errors import BadInput, one_line, printable, unwritable, warn
@@ -40,16 +46,25 @@ def measure(path: str, progress: Callable[[str, float], None], **options: Any) -
     simulator().calibrate(path, report, **options)
 
 
-def convert(file: Path, output: Path) -> None:
-    """Write the profile for an output of `openssl speed`, and describe it."""
+def convert(file: Path, output: Path, base: str) -> None:
+    """Write the profile for an output of `openssl speed`, and describe it.
+
+    @param base the name or path of the profile that supplies unknown costs
+    """
     simulator()
+    try:
+        base_costs = HostCosts(find_host_profile(base))
+    except (OSError, ValueError) as error:
+        raise BadInput(f"--base: {one_line(error)}") from None
     try:
         speed = speed_output.read_file(file)
     except (OSError, ValueError) as error:
         raise BadInput(one_line(error)) from None
     if output.exists() and output.samefile(file):
         raise BadInput(f"{output}: expected another file than that of --speed")
-    profile = SpeedProfile(speed)
+    if output.exists() and output.samefile(base_costs.path):
+        raise BadInput(f"{output}: expected another file than that of --base")
+    profile = SpeedProfile(speed, base_costs)
     try:
         with replacing(output) as draft:
             draft.write_text(profile.to_yaml(output.stem, file.name), encoding="utf-8")
@@ -67,10 +82,11 @@ def describe(output: Path, command_for_rest: str = "", is_extended: bool = False
     host = HostCosts(output)
     server = HostCosts(PROFILES / "x86-server.yaml")
     warn(f"{text}; a longer --duration narrows this" for text in host.describe_uncertain())
+    warn(host.describe_unknown())
     if is_extended and Operation("ml-kem-768-decaps") not in host.rows:
         warn(["ML-KEM and ML-DSA are still missing; they need --openssl with OpenSSL 3.5 or later"])
-    origins = {row: "scaled" if host.is_scaled(row) else "measured" for row in host.rows}
-    for origin in ("measured", "scaled"):
+    origins = {row: host.describe_origin(row) for row in host.rows}
+    for origin in ("measured", "scaled", "estimated", "unknown"):
         if names := list_operations(row for row in origins if origins[row] == origin):
             text = f"{origin}: {names}"
             print(textwrap.fill(text, WIDTH, subsequent_indent="  ", break_on_hyphens=False))

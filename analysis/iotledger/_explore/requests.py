@@ -88,6 +88,7 @@ class Outcome:
     baseline: Baseline | None = None
     recording: Recording = field(default_factory=Recording)
     timeline: Timeline | None = None
+    warnings: tuple[str, ...] = ()  # of unknown costs
 
     def find(self, label: str) -> Violation | None:
         """Return the violation of a kind, if the run has one."""

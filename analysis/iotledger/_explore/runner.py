@@ -70,6 +70,7 @@ class Runner:
         self.is_repeatable = True  # whether two runs without added faults gave the same results
         self.slowdown = ""  # why it takes no shortcuts, if the user's code is the reason
         self.first_errors: list[str] = []  # of the runs that succeeded at their second attempt
+        self.warnings: set[str] = set()  # of all runs
 
     @property
     def takes_shortcuts(self) -> bool:
@@ -185,12 +186,12 @@ class Runner:
         processes.POOL.close(self._job)
 
     def _simulate(self, method: Method) -> Outcome:
-        return self._note_retry(processes.simulate(Request(self._job, method)))
+        return self._note_outcome(processes.simulate(Request(self._job, method)))
 
     def _simulate_afresh(self, method: Method, file: str = "") -> Outcome:
         job = _renew(self._job)
         try:
-            return self._note_retry(processes.simulate(Request(job, method, file=file)))
+            return self._note_outcome(processes.simulate(Request(job, method, file=file)))
         finally:
             processes.POOL.close(job)
 
@@ -206,9 +207,10 @@ class Runner:
             for outcome in outcomes:
                 if outcome.fork_hazard:
                     raise ShortcutError
-                yield self._note_retry(outcome)
+                yield self._note_outcome(outcome)
 
-    def _note_retry(self, outcome: Outcome) -> Outcome:
+    def _note_outcome(self, outcome: Outcome) -> Outcome:
+        self.warnings.update(outcome.warnings)
         if outcome.first_error and not outcome.error:
             self.first_errors.append(outcome.first_error)
         return outcome

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, Callable, Mapping, Sequence
 
 from .._base import files, places
-from .._base.caller import brief_errors
+from .._base.caller import brief_errors, warn_caller
 from .._base.formats import JSON_FORMAT
 from .._base.heading import read_heading
 from .._base.progress import Steps
@@ -122,6 +122,7 @@ class Search:
                 summary = {"format": JSON_FORMAT, **exploration.to_dict()}
                 files.write_bytes(out / SUMMARY, json_text(summary).encode() + b"\n")
                 page.write(out, self._scenario.name, exploration)
+        warn_caller(sorted(self._runner.warnings))
         return exploration
 
     def _explore(self, folder: Path) -> Exploration:

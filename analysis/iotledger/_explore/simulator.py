@@ -26,6 +26,7 @@ from .._base.points import Point
 from .._base.traces import Traces
 from .._parts.script_objects import Objects
 from .._parts.world import Controls
+from .._runs import run_warnings
 from .._runs.session import Session
 from .._store.mentions import json_text
 from .._subjects.tables import Tables
@@ -95,8 +96,8 @@ class Simulator:
 
     def _finish(self, job: Job, session: Session, recorder: Recorder | None = None) -> Outcome:
         session.advance()
-        session.finish()
-        return self._judge(job, session, recorder)
+        warnings = run_warnings.of_unknown_costs(session.finish())
+        return replace(self._judge(job, session, recorder), warnings=tuple(warnings))
 
     def _describe(self, request: Request) -> Outcome:
         job = request.job

@@ -8,10 +8,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Callable, NamedTuple
 
+from .._base.caller import warn_caller
 from .._base.heading import read_heading
 from .._judging.advice import Advice
 from .._results.result import Result
-from .._store import columns
+from .._runs import run_warnings
+from .._store import columns, manifest
 from .._wording import bottleneck, terminal, trust_focus
 from .._wording.verdict import tell_not_simulated
 from . import limit_battery, limit_report, limit_sentences
@@ -70,6 +72,7 @@ def conclude(
     limit_report.write(out, key, history.clauses, finding, tried)
     groups = key.by_group(best.value) if best else {}
     trusted = best or over or tried[-1][0]
+    warn_caller(run_warnings.of_unknown_costs(manifest.load(trusted.outcome.tables.folder)))
     terms = [*(clause.text for clause in history.clauses), "core"]
     return Limit(
         key.name,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import fnmatch
 from pathlib import Path
-from typing import TYPE_CHECKING, Collection, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Collection, Mapping, Sequence
 
 from .._base.text import noun
 from .._store import manifest
@@ -25,6 +25,19 @@ def of_result(out: Path, issued: Collection[str], captured: Sequence[str]) -> li
         "name"
         for nodes in captured
         if not fnmatch.filter(recorded, nodes)
+    ]
+
+
+def of_unknown_costs(facts: Mapping[str, Any]) -> list[str]:
+    """Return only the warnings of unknown costs, for a study that shows no others of its runs.
+
+    @param facts a manifest, or the statistics of a run
+    """
+    # A warning about the scenario has a place, and the study has issued it before its runs.
+    return [
+        line
+        for line, diagnostic in zip(facts.get("warnings", ()), facts.get("diagnostics", ()))
+        if diagnostic["code"] == "unsuitable-profile" and not diagnostic.get("file")
     ]
 
 

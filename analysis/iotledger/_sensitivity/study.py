@@ -15,7 +15,7 @@ from typing import Any, Callable, Iterable, Mapping, Sequence
 
 import pandas as pd
 
-from .._base.caller import brief_errors
+from .._base.caller import brief_errors, warn_caller
 from .._base.heading import read_heading
 from .._base.points import yaml_text
 from .._base.progress import Progress, for_caller
@@ -25,7 +25,7 @@ from .._evaluation import conditions
 from .._evaluation.answer_figures import Figure
 from .._find.limit_scenario import CRYPTO
 from .._results.result import Result
-from .._runs import sweeps
+from .._runs import run_warnings, sweeps
 from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._runs.variants import find_errors, make_plan, make_runs
@@ -314,6 +314,7 @@ class Study:
 
     def _conclude(self, findings: Findings, trust: Trust, out: Path) -> Sensitivity:
         baseline = Result(out / files.BASELINE)
+        warn_caller(run_warnings.of_unknown_costs(baseline.manifest))
         main = findings.main
         files.write(out, findings, self._baseline.name, self._baseline.to_yaml(), trust)
 

@@ -38,6 +38,7 @@ WEIGHTS = {
 OTHER = 1.6  # the same for any other kind
 ESTIMATES = 2.0  # of a host profile with estimates in use
 UNKNOWN = 2.5  # of a profile that says nothing of itself
+NOT_MEASURED = math.inf  # of a host profile with unknown costs in use
 SCALED = ON_BOARD = 3.0  # of a speed or a factor other than 1, and of a server's costs on a board
 REPEATED = 1.4  # of a host's speed where the costs of its program already name it
 
@@ -55,6 +56,7 @@ class Use:
     estimated: Sequence[str] = ()  # operations and power figures
     partly_estimated: Sequence[str] = ()
     has_powers: bool = False  # whether the run took power figures from a host profile
+    unknown: Mapping[str, str] = field(default_factory=dict)  # see `_Point.unknown`
 
     @property
     def weight(self) -> float:
@@ -64,6 +66,7 @@ class Use:
             [
                 WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN,
                 ESTIMATES if self.estimated else 0.0,
+                NOT_MEASURED if self.unknown else 0.0,
                 *(departure.weight for departure in self.departures),
             ]
         )
@@ -80,6 +83,11 @@ class _Point:
     # By role and host, the rows of its profile that were charged, such as `rsa-keygen 2048`. None
     # for a result of an earlier release.
     charged: defaultdict[tuple[str, str], set[str]] | None = None
+    # By role and host, the charged operations whose cost is unknown, with where their times come
+    # from, such as `taken from raspberry-pi-4`.
+    unknown: defaultdict[tuple[str, str], dict[str, str]] = field(
+        default_factory=lambda: defaultdict(dict)
+    )
     # By host, the power figures that it takes from its profile, such as `idle power`.
     powers: defaultdict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
 
@@ -107,13 +115,15 @@ def _describe_points(tables: Tables) -> dict[int, _Point]:
         points[row["point"]].powers[row["host"]].add(f"{state} power")
 
     if "charges" in tables:
-        for rows in tables.pieces("charges", ["role", "host", "operation", "key_bits"]):
+        for rows in tables.pieces("charges", ["role", "host", "operation", "key_bits", "unknown"]):
             for row in records(rows.drop(columns="run").drop_duplicates()):
                 point = points[row["point"]]
                 if point.charged is None:
                     point.charged = defaultdict(set)
                 operation = f"{row['operation']} {row['key_bits']}".strip()
                 point.charged[row["role"], row["host"]].add(operation)
+                if row.get("unknown"):  # earlier releases lack the column
+                    point.unknown[row["role"], row["host"]][operation] = row["unknown"]
     return dict(points)
 
 
@@ -220,6 +230,7 @@ def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
         yield replace(
             use,
             estimated=sorted(estimated),
+            unknown=point.unknown[row["role"], row["host"]],
             partly_estimated=sorted(partly_estimated),
             has_powers=bool(point.powers[row["host"]]),
         )

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Mapping, NamedTuple, Sequence
 
 from .._base.definitions import BATTERY
@@ -19,9 +19,9 @@ NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
 MOST_SETUP, MOST_COMPARED = 70, 60  # letters of a profile's own texts in a sentence
 LINES = 2  # of the terminal
-# What comes first, before any share: a broker's full window, a saturated resource, a cost outside
-# its measured range, and a verdict that may change.
-WINDOW, SATURATED, EXTRAPOLATED, MAY_CHANGE, PLAIN, MINOR = 4, 3, 2, 1, 0, -1
+# What comes first, before any share: an unknown cost, a broker's full window, a saturated resource,
+# a cost outside its measured range, and a verdict that may change.
+UNKNOWN, WINDOW, SATURATED, EXTRAPOLATED, MAY_CHANGE, PLAIN, MINOR = 5, 4, 3, 2, 1, 0, -1
 
 
 @dataclass(frozen=True)
@@ -50,6 +50,9 @@ class Cost:
     """Further sentences of the profile, or why nothing is known."""
     source: str
     """The page or command that gives the error."""
+    unknown: Mapping[str, str] = field(default_factory=dict)
+    """The operations in use whose cost is unknown, each with where its time comes from, such as
+    `taken from raspberry-pi-4`. They are also in `estimated`."""
 
 
 class Remark(NamedTuple):
@@ -109,6 +112,17 @@ def of_window(release: str, is_exceeded: bool) -> Remark:
             f"{key} held messages back (mqtt.mosquitto: {release}).",
         ]
     return Remark(WINDOW, float(is_exceeded), versions)
+
+
+def of_unknown(cost: Cost) -> Remark:
+    """Return the remark about the unknown costs of a host profile, whose share is unknown too."""
+    lead = f"{capital(cost.title)} has unknown costs"
+    origins = listed(sorted(set(cost.unknown.values())))
+    versions = [
+        f"{lead} for {_some(list(cost.unknown), most)}, {origins}."
+        for most in range(MOST_NAMED, 0, -1)
+    ]
+    return Remark(UNKNOWN, 1.0, [*versions, f"{lead}, {origins}."])
 
 
 def of_cost(

@@ -124,6 +124,7 @@ class _Row:
             sorted({name for _, use in self.uses for name in use.partly_estimated}),
             note,
             measured.get("source", ""),
+            dict(sorted(entry for _, use in self.uses for entry in use.unknown.items())),
         )
 
 
@@ -131,14 +132,14 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
     """How far to trust the result in some tables.
 
     @param foci the figures that the text is about, those of a verdict first; without any, the text
-        is empty
+        names only unknown costs
     """
     if tables not in _made:
         _made[tables] = _rows(tables)
     rows = _made[tables]
     if not rows:
         return Trust()
-    found: dict[str, Remark] = {}
+    found = {cost.title: remarks.of_unknown(cost) for _, cost in rows if cost.unknown}
     for focus in foci:
         for title, remark in _remarks(rows, Shares(tables, focus)):
             if title not in found or remark.rank > found[title].rank:
@@ -201,8 +202,11 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
             here.append(f"Extrapolated to {listed(cost.outside)}.")
         elif "range" in measured:
             here.append("Within the measured range.")
-        if cost.estimated:
-            here.append(f"Estimates: {', '.join(cost.estimated)}.")
+        if cost.unknown:
+            origins = listed(sorted(set(cost.unknown.values())))
+            here.append(f"Unknown, and {origins}: {', '.join(cost.unknown)}.")
+        if estimated := [name for name in cost.estimated if name not in cost.unknown]:
+            here.append(f"Estimates: {', '.join(estimated)}.")
         if cost.partly_estimated:
             here.append(f"Partly estimates: {', '.join(cost.partly_estimated)}.")
         title = capital(cost.title.removeprefix("the "))

@@ -193,4 +193,7 @@ def _tell_cost(cost: Cost) -> str:
         sentence += f", and was extrapolated to {listed(list(cost.outside))}"
     if cost.basis.startswith("estimated") and not cost.error:
         sentence += "; it is not validated"
+    if cost.unknown:
+        origins = listed(sorted(set(cost.unknown.values())))
+        sentence += f". Its costs of {listed(list(cost.unknown))} are unknown, and were {origins}"
     return f"{sentence}."

@@ -7,12 +7,14 @@
 #include "own-lan.h"
 
 #include "ns3/fabric-helper.h"
+#include "ns3/host-profile.h"
 #include "ns3/iot-ledger-results-helper.h"
 #include "ns3/key-device.h"
 #include "ns3/key-verification-helper.h"
 #include "ns3/mqtt-client.h"
 #include "ns3/mqtt-helper.h"
 #include "ns3/paced-sender.h"
+#include "ns3/profile-file.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -154,6 +156,28 @@ TEST_F(HelperResults, ASubscriberLosesWhatIsPublishedBeforeItsStartAndAfterItsSt
     EXPECT_EQ(
         ReadBalance(),
         (BalanceCounts{{"subscriber0,ok,", 5}, {"subscriber0,lost,subscriber not subscribed", 5}}));
+}
+
+TEST_F(HelperResults, AnUnknownCostHasAWarningIfItIsCharged)
+{
+    std::stringstream shipped;
+    shipped << std::ifstream(ProfilePlace::Find(HOST_PROFILES, "raspberry-pi-4")->path).rdbuf();
+    auto text = shipped.str();
+    for (const std::string row : {"  socket-write:\n", "  ed25519-sign:\n"})
+    {
+        text.insert(text.find(row) + row.size(), "    base: esp32\n");
+    }
+    const auto path = testing::TempDir() + "board-" + std::to_string(getpid()) + ".yaml";
+    std::ofstream(path) << text;
+    HostProfileHelper(path).Install(lan.nodes.Get(1));
+    MqttBrokerHelper().Install(lan.nodes.Get(0));
+    Publish(1, 0, "t");
+
+    RunFor(Seconds(2));
+    std::filesystem::remove(path);
+
+    EXPECT_EQ(CountLines("charges.csv", {"taken from esp32"}), 1);
+    EXPECT_EQ(CountLines("iot-ledger-run.json", {"charged socket costs that are unknown"}), 1);
 }
 
 TEST_F(HelperResults, WhatAPublisherDropsIsLostAtOnce)
