@@ -55,10 +55,11 @@ def add_parser(commands: Commands) -> None:
         "mosquitto; fabric: the figures of the paper 'Secure "
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
         "of a real Fabric network; fabric-reports: published Caliper reports of another machine, "
-        "before and after calibration; tcp: Linux TCP over lossy links; storm: measurements of "
-        "many clients reconnecting at once to a real mosquitto broker, with and without "
-        "countermeasures; fidelity: a small version of every shipped scenario, simulated at packet "
-        "level and at message level; all (the default): all of these; theory: the error rates of "
+        "before and after calibration; tcp: Linux TCP over slow and lossy links; storm: "
+        "measurements of many clients reconnecting at once to a real mosquitto broker, with and "
+        "without countermeasures; fidelity: generated scenarios and a small version of every "
+        "shipped one, simulated at packet level and at message level; all (the default): all of "
+        "these; theory: the error rates of "
         "intervals and verdicts, in scenarios with known answers; overload: the error rates of "
         "the mark 'overloaded', in scenarios of known capacity; openssl: 'calibrate' against "
         "'openssl speed' on this machine",
@@ -132,11 +133,13 @@ def execute(options: argparse.Namespace) -> int:
         fabric_reports,
         fabric_runs,
         fidelity,
+        generated,
         key_level,
         mqtt,
         private_data,
         storm,
         tcp,
+        transfers,
         validation,
     )
 
@@ -209,13 +212,17 @@ def execute(options: argparse.Namespace) -> int:
         code = _reproduce(out, lambda: fabric_reports.run(out, options.jobs))
     if code == DONE and has_tcp:
         out = options.out / "tcp"
-        code = _reproduce(out, lambda: tcp.run(out, options.jobs))
+        code = _reproduce(out, lambda: transfers.run(out, options.jobs))
+        if code == DONE:
+            code = _reproduce(out, lambda: tcp.run(out, options.jobs))
     if code == DONE and options.what in ("storm", "all"):
         out = options.out / "storm"
         code = _reproduce(out, lambda: storm.run(out, options.jobs))
     if code == DONE and options.what in ("fidelity", "all"):
         out = options.out / "fidelity"
-        code = _reproduce(out, lambda: fidelity.run(out, options.jobs))
+        code = _reproduce(out, lambda: generated.run(out, options.jobs))
+        if code == DONE:
+            code = _reproduce(out, lambda: fidelity.run(out, options.jobs))
     return code
 
 

@@ -63,6 +63,7 @@ class LinuxCubicTest : public ::testing::Test
         Simulator::Run();
         for (uint32_t acked = 0; acked < segments; acked += 2)
         {
+            m_state->m_lastAckedSeq += 2 * SEGMENT;
             m_cubic->IncreaseWindow(m_state, 2);
         }
     }

@@ -1,0 +1,62 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Messages over links without loss: against a real Linux, and one fidelity against the other."""
+
+import iotledger as il
+import pytest
+from iotledger.reproduce import generated, transfers
+
+RECORDED = transfers.read_recorded()
+
+
+def find_mean_latency(level, link, duration, publishers):
+    scenario = {
+        "network": {"fidelity": level, "link": link},
+        "mqtt.qos": 1,
+        "traffic": {"duration": duration, "publishers": publishers},
+    }
+    return il.run(scenario).telemetry["latency_s"].mean()
+
+
+@pytest.mark.parametrize("level", transfers.LEVELS)
+def test_slow_start_fills_a_long_path(level):
+    """Linux takes 2.69 s, without MQTT."""
+    link = {"rate": "10Mbps", "delay": "200ms"}
+
+    assert 2.7 <= find_mean_latency(level, link, "10s", {"interval": "10s", "payload": "1MB"}) <= 2.9
+
+
+def test_a_pause_near_the_timeout_leaves_both_levels_the_same_window():
+    link = {"rate": "100Mbps", "delay": "40ms"}
+    publishers = {"interval": "300ms", "payload": "300KB"}
+    packet, message = (
+        find_mean_latency(level, link, "6s", publishers) for level in transfers.LEVELS
+    )
+
+    assert message == pytest.approx(packet, rel=0.05)
+
+
+def test_the_recording_covers_the_range_that_the_manual_states():
+    limits = RECORDED[["size_bytes", "round_trip_ms", "rate_mbps"]].agg(["min", "max"])
+
+    assert limits.to_numpy().T.tolist() == [[100, 2_000_000], [2, 600], [1, 100]]
+    assert (len(RECORDED), RECORDED["held_out"].sum()) == (90, 30)
+
+
+@pytest.mark.long
+def test_nine_in_ten_messages_take_as_long_as_on_linux():
+    rows = transfers.compare(RECORDED, 2)
+
+    for level in transfers.LEVELS:
+        agrees = rows[f"{level}_percent"].abs() <= 10
+        assert agrees.mean() >= 0.9
+        assert agrees[rows["held_out"]].mean() >= 0.9
+
+
+@pytest.mark.long
+def test_the_levels_agree_on_generated_scenarios():
+    errors = generated.compare(generated.draw(generated.SEED), 2)["percent"].abs()
+
+    assert (errors <= 5).sum() >= 90
+    assert (errors <= 20).all()
