@@ -675,19 +675,23 @@ LinuxTcpSocket::CountInFlight(uint32_t bytes) const
 bool
 LinuxTcpSocket::WaitsForOwnLink(uint32_t segments) const
 {
-    uint32_t waiting = 0;
     for (uint32_t i = 0; i < m_node->GetNDevices(); ++i)
     {
-        if (const auto link = DynamicCast<PointToPointNetDevice>(m_node->GetDevice(i)))
+        const auto link = DynamicCast<PointToPointNetDevice>(m_node->GetDevice(i));
+        if (link && link->GetQueue()->GetNPackets() * 2 > segments)
         {
-            waiting = std::max(waiting, link->GetQueue()->GetNPackets());
+            // They may be other connections'. By Little's law, most of this one's wait only if
+            // the wait is longer than the path.
+            DataRateValue rate;
+            link->GetAttribute("DataRate", rate);
+            if (rate.Get().CalculateBytesTxTime(link->GetQueue()->GetNBytes()) > m_tcb->m_minRtt)
+            {
+                return true;
+            }
         }
     }
-    if (const auto station = m_node->GetObject<CellStation>())
-    {
-        waiting += station->CountWaiting();
-    }
-    return waiting * 2 > segments;
+    const auto station = m_node->GetObject<CellStation>();
+    return station && station->CountWaiting() * 2 > segments;
 }
 
 void
