@@ -686,6 +686,9 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
         arrival = GetRepaired(passage, flight);
         if (passage.lost == segments && arrival < NEVER)
         {
+            // The round trip is that of the retransmission (RFC 7323, section 4.1).
+            flight.sent += arrival - first;
+            flight.clocked = flight.sent;
             flight.first = arrival;
             flight.last = arrival;
         }
