@@ -549,7 +549,7 @@ CheckLedger(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/message-queue.rst
+/// doc/storage.rst
 void
 CheckQueue(const ScenarioPoint& point, const Warn& warn)
 {
@@ -630,7 +630,7 @@ CheckRadioEnergy(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/streaming.rst
+/// doc/storage.rst
 void
 CheckCameras(const ScenarioPoint& point, const Links& links, const Warn& warn)
 {
