@@ -1,7 +1,7 @@
 # The IoT service platform's paper (section 3.2) has three layers of access control. The channel says which roles
 # may read and which may write. The endorsement policy says who has to sign. The contracts allow only the device
 # itself to register, answer and deregister. In this scenario, a writer, a reader and an administrator of both
-# organisations try each operation, on a device of their own and on the device of client8. doc/access-control.rst
+# organisations try each operation, on a device of their own and on the device of client8. doc/platform.rst
 # shows the results.
 name: fabric-access
 question: Which operations does the ledger allow, on a client's own device and on another's?

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes a table of doc/access-control.rst: who may do what on a ledger, as a run of scenarios/fabric-access.yaml shows it.
+"""Writes a table of doc/platform.rst: who may do what on a ledger, as a run of scenarios/fabric-access.yaml shows it.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/access-control.py
 """
@@ -13,7 +13,7 @@ from typing import NamedTuple
 import iotledger as il
 import yaml
 
-PAGE = Path(__file__).parents[1] / "access-control.rst"
+PAGE = Path(__file__).parents[1] / "platform.rst"
 SCENARIO = Path(__file__).parents[2] / "scenarios" / "fabric-access.yaml"
 ROLES = ("writer", "admin", "reader")
 
