@@ -62,7 +62,7 @@ Wi-Fi:
     setup: ns-3's model of IEEE 802.11
     estimated: true
     note: Its saturation throughput is within 5 % of Bianchi's model. It has not been compared with a real radio.
-    source: doc/wifi.rst
+    source: doc/radio-and-energy.rst
 objects:
   title: the object store's cost model
   measured:

@@ -2,7 +2,7 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 """Bianchi's model of a saturated Wi-Fi cell. As a program, it prints the comparison of
-doc/wifi.rst.
+doc/radio-and-energy.rst.
 
 The model has no beacons and no capture. A collision lasts one frame and a DIFS, as in the reference
 scripts of ns-3's example wifi-bianchi. The plain model repeats a frame for ever; with a retry
