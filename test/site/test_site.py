@@ -104,7 +104,7 @@ def test_a_page_fits_the_screen_and_loads_offline(browser, page, size):
     "words, page",
     [
         ("persistent session", "mqtt"),
-        ("battery life", "battery"),
+        ("battery life", "sleep"),
         ("bottleneck", "limits"),
         ("read conflict", "conflicts"),
         ("exit code", "results"),
