@@ -416,7 +416,7 @@ CheckSharedMachines(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/mqtt.rst, doc/post-quantum.rst and doc/serve.rst
+/// doc/mqtt.rst, doc/operations.rst and doc/serve.rst
 void
 CheckProtocols(const ScenarioPoint& point, const Warn& warn)
 {
