@@ -1,5 +1,5 @@
 # The orderers are spread over four sites, and the peers and clients are at a fifth. The delay is one way, between any
-# two sites. Both ordering services cut a block after 200 ms or 100 transactions. doc/bft.rst explains the results.
+# two sites. Both ordering services cut a block after 200 ms or 100 transactions. doc/ordering.rst explains the results.
 name: bft-cost
 question: What does BFT cost compared with Raft, with 4 to 13 orderers and 0 to 100 ms between sites?
 answer: [median light latency, full throughput, block.consensus, orderer.cpu_time]

@@ -1,5 +1,5 @@
 # Four orderers, of which Raft and BFT each tolerate one that fails. Every fault lasts from 5 s to 45 s, while clients
-# send 10 transactions per second. --all shows what each lie achieved. doc/bft.rst explains the results.
+# send 10 transactions per second. --all shows what each lie achieved. doc/ordering.rst explains the results.
 name: bft-faults
 question: What does each ordering service lose when a site is cut off, or when its leader lies?
 answer: [ordering.lost, ordering.pause, ordering.forked, ordering.misreported, loss]

@@ -262,7 +262,7 @@ def test_a_partition_survives_the_resolved_scenario():
 
 @pytest.mark.long
 def test_the_table_of_the_manual_is_what_the_scenario_gives(tmp_path):
-    page = (ROOT / "doc" / "bft.rst").read_text(encoding="utf-8")
+    page = (ROOT / "doc" / "ordering.rst").read_text(encoding="utf-8")
     rows = re.findall(
         r"^(?:the leader|a site)\D+?  (\d+)\D+(\d+) +([\d.]+) +([\d.]+)$", page, re.MULTILINE
     )

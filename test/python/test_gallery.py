@@ -97,8 +97,8 @@ def test_the_table_of_trace_sources_is_that_of_the_program():
 
 @pytest.mark.long
 def test_the_rule_of_the_page_on_cutting_rules_lowers_the_latency(tmp_path):
-    (tmp_path / "rules.py").write_text(blocks_in("cutting-rules.rst", "python")[0])
-    (tmp_path / "rules.yaml").write_text(blocks_in("cutting-rules.rst", "yaml")[0])
+    (tmp_path / "rules.py").write_text(blocks_in("ordering.rst", "python")[0])
+    (tmp_path / "rules.yaml").write_text(blocks_in("ordering.rst", "yaml")[1])
 
     said = call("run", "rules.yaml", "--set", "sweep.repetitions=1", cwd=tmp_path)
 

@@ -87,7 +87,7 @@ def find_faults(
     scenario: il.Scenario, events: list[dict[str, str]], rows: list[dict[str, str]]
 ) -> Iterator[str]:
     """Orderers agree at every commit, and the ledger goes on, unless a view change never ends
-    (doc/bft.rst).
+    (doc/ordering.rst).
 
     @param rows of transactions.csv
     """

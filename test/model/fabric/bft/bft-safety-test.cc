@@ -66,7 +66,7 @@ TEST(BftSafety, HoldsUnderCrashesAndPartitions)
     const auto tally = RunBftSchedules(4, 0, 100);
 
     EXPECT_EQ(tally.firstViolation, "");
-    EXPECT_LE(tally.stalls, 5U); // a view change need not end: doc/bft.rst
+    EXPECT_LE(tally.stalls, 5U); // a view change need not end: doc/ordering.rst
     EXPECT_GT(tally.coverage.decisions, 1'000U);
     EXPECT_GT(tally.coverage.views, 100U);
     EXPECT_GT(tally.coverage.fetched, 100U);
