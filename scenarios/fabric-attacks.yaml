@@ -1,7 +1,7 @@
 # The IoT service platform's paper (section 5.5) relies on Fabric against forged, replayed and unauthorised
 # transactions, and on revocation against devices that somebody has taken over. It also relies on Fabric's Raft,
 # which survives crashes, but not orderers that lie. transactions.csv shows what each client saw, events.csv what
-# each peer refused, and --all sums both up. doc/fabric-faults.rst (Attacks) says how each attack has to end, and
+# each peer refused, and --all sums both up. doc/faults.rst and doc/ordering.rst say how each attack has to end, and
 # why.
 name: fabric-attacks
 question: Do forged transactions or lying orderers get past the peers?
