@@ -39,7 +39,7 @@ chaincode: # a real program or a plug-in
     note: >-
       A call's CPU time depends on its state accesses and bytes, not on what your code computes. Real Node.js chaincode
       takes several times as long.
-    source: doc/real-chaincode.rst
+    source: doc/chaincode.rst
 broker: # in the results of earlier releases, without mqtt.profile
   title: the default broker cost model
   measured:

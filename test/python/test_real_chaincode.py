@@ -408,7 +408,7 @@ def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(
         textwrap.dedent(scenario).replace("examples/chaincode/", "examples/")
     )
     monkeypatch.chdir(tmp_path)
-    first, second, search, crash = commands_in(page)
+    first, second, search, crash = commands_in(page.partition("\nSources\n")[0])
     said = []
     # A whole search takes minutes.
     for arguments in (first, second, [*search, "--as-written", "--tries", "1"], crash):

@@ -27,7 +27,7 @@ NODE_BYTES = {"packet": 100e3, "message": 10e3}
 PACKET_SECONDS, PACKET_BYTES = 40e-6, 1500
 MESSAGE_BYTES, TRANSACTION_BYTES = 150, 50e3
 CALL_SECONDS = (
-    2e-3  # of a real chaincode and the simulator together, rounded up from doc/real-chaincode.rst
+    2e-3  # of a real chaincode and the simulator together, rounded up from doc/chaincode.rst
 )
 MUCH_MEMORY = 1 << 30  # [B]
 APART = 1.5  # the ratio of two loads from which their trials tell a slope
