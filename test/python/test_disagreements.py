@@ -303,7 +303,7 @@ sweep: { fabric.BatchTimeout: [1s, 2s] }
 
 
 def test_the_program_of_the_page_finds_what_it_says(tmp_path):
-    page = (Path(__file__).resolve().parents[2] / "doc" / "conflicts.rst").read_text(
+    page = (Path(__file__).resolve().parents[2] / "doc" / "private-data.rst").read_text(
         encoding="utf-8"
     )
     program = page.rpartition(".. code-block:: python\n")[2].partition("\nThe simulator ")[0]

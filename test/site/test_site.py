@@ -106,7 +106,7 @@ def test_a_page_fits_the_screen_and_loads_offline(browser, page, size):
         ("persistent session", "mqtt"),
         ("battery life", "sleep"),
         ("bottleneck", "limits"),
-        ("read conflict", "conflicts"),
+        ("read conflict", "private-data"),
         ("exit code", "results"),
         ("NAT timeout", "hosts-and-network"),
         ("MqttBroker", "attributes"),
