@@ -34,7 +34,7 @@ def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(
     printed = load("gallery").run(program, str(tmp_path))
 
     section = (
-        (ROOT / "doc" / "gallery.rst")
+        (ROOT / "doc" / "python.rst")
         .read_text(encoding="utf-8")
         .partition(f"/{program.name}>`_")[2]
     )
