@@ -31,7 +31,7 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
         "rateControl: { type: fixed-rate, opts: { tps: 50 } } }]";
     constexpr const char* MOBILITY =
         "moving nodes are not simulated in scenarios; the ns-3 helpers install the models on your "
-        "own nodes, with any mobility model, see doc/ns-3-helpers.rst";
+        "own nodes, with any mobility model, see doc/ns-3.rst";
     static const std::vector<Absent> all{
         {{"", "fabric"},
          {"consensus", "consensustype", "orderertype", "bft", "raft"},

@@ -24,7 +24,7 @@ Attributes and trace sources
 ============================
 
 This page lists the ns-3 attributes and trace sources of each class in the namespace
-``ns3::iotledger``. Set an attribute with a `helper <ns-3-helpers.rst>`_, with
+``ns3::iotledger``. Set an attribute with a `helper <ns-3.rst#helpers>`_, with
 ``Config::SetDefault``, or on the command line, as in ``--ns3::iotledger::MqttBroker::Port=1884``.
 For the keys of a scenario file, see `Parameters <parameters.rst>`_.
 

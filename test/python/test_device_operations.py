@@ -341,7 +341,7 @@ def test_a_link_within_a_shared_machine_gets_a_warning(tmp_path, links, warns):
     "text, reason, page",
     [
         ("network: { transport: udp }", "only over TCP", "authentication.rst"),
-        ("wifi: { yard: { nodes: publisher*, speed: 3 } }", "not simulated", "ns-3-helpers.rst"),
+        ("wifi: { yard: { nodes: publisher*, speed: 3 } }", "not simulated", "ns-3.rst"),
         ("network: { transport: tls, tls: { psk: true } }", "not simulated", "authentication.rst"),
     ],
 )

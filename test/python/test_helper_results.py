@@ -134,9 +134,9 @@ def test_trace_refuses_results_without_a_scenario(tmp_path, capsys):
     "page, example, first_line",
     [
         ("ns-3", "first-mqtt", "ApplicationContainer apps"),
-        ("ns-3-helpers", "keys-over-wifi", "HostProfileHelper("),
-        ("ns-3-helpers", "authentication-ad-hoc", 'HostProfileHelper("esp32")'),
-        ("ns-3-helpers", "fabric-on-csma", "FabricHelper fabric"),
+        ("ns-3", "keys-over-wifi", "HostProfileHelper("),
+        ("ns-3", "authentication-ad-hoc", 'HostProfileHelper("esp32")'),
+        ("ns-3", "fabric-on-csma", "FabricHelper fabric"),
     ],
 )
 def test_the_manual_quotes_the_examples(page, example, first_line):
