@@ -26,7 +26,7 @@ namespace iotledger
  *
  * It leaves out what every run has: the first leaders, and the first partitions of a device that
  * reads a topic alone. Of the topic with the groups' offsets it says nothing.
- * doc/message-queue.rst lists the events.
+ * doc/tables.rst lists the events.
  */
 class QueueRecorder
 {
