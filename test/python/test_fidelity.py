@@ -17,7 +17,7 @@ SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 
 
 @pytest.mark.parametrize("name", ["quickstart", "sscp-topics", "fabric-quickstart", "platform-data",
-                                  "telemetry"])
+                                  "telemetry", "authentication-schemes"])
 def test_messages_as_a_whole_agree_with_packets(name, tmp_path, monkeypatch):
     # The same times and sizes, without making RSA keys for each run.
     monkeypatch.setitem(fidelity.OWN_SMALL, "sscp-topics", {"crypto.execution": "modelled"})

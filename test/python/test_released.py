@@ -406,7 +406,7 @@ def test_a_new_header_is_private_unless_users_need_it():
     # Released headers cannot do without these.
     included = {"connection-events.h", "error-recovery.h", "fault-schedule.h", "link-degradation.h", "load-recorder.h",
                 "missed-events.h", "mqtt-observer.h", "result-table.h", "shared-network.h", "bridge-layout.h",
-                "mosquitto-release.h", "operation-cost.h"}
+                "mosquitto-release.h", "operation-cost.h", "round-trip-estimate.h", "slow-start.h"}
 
     new = {header.name for header in public_headers(root)} - released - included
 

@@ -55,7 +55,7 @@ OWN_SMALL = {"bft-cost": {"fabric.OrdererType": "BFT", "network.trunk.delay": "2
 # The latencies and outcomes of a run: its tables, and the columns with their kind and outcome.
 TABLES = {"operations": ("operation", "outcome"), "transactions": ("round", "code"),
           "requests": (None, "outcome"), "telemetry": (None, "outcome"), "streams": (None, "outcome"),
-          "anchors": (None, "outcome")}
+          "anchors": (None, "outcome"), "authentications": ("scheme", "outcome")}
 OF_DEVICES = {Publishes.name: (None, "outcome")}  # for a run that has none of these
 
 
