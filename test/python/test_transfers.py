@@ -24,7 +24,9 @@ def test_slow_start_fills_a_long_path(level):
     """Linux takes 2.69 s, without MQTT."""
     link = {"rate": "10Mbps", "delay": "200ms"}
 
-    assert 2.7 <= find_mean_latency(level, link, "10s", {"interval": "10s", "payload": "1MB"}) <= 2.9
+    assert (
+        2.7 <= find_mean_latency(level, link, "10s", {"interval": "10s", "payload": "1MB"}) <= 2.9
+    )
 
 
 def test_a_pause_near_the_timeout_leaves_both_levels_the_same_window():
@@ -35,6 +37,23 @@ def test_a_pause_near_the_timeout_leaves_both_levels_the_same_window():
     )
 
     assert message == pytest.approx(packet, rel=0.05)
+
+
+@pytest.mark.parametrize("level", transfers.LEVELS)
+def test_a_small_message_fits_behind_a_large_one(level):
+    """The queue holds 100 packets of any size. The large message has 42, which last 0.5 s."""
+    link = {"nodes": "broker", "rate": "1Mbps"}
+    large = {"name": "large", "interval": "2s", "payload": "60KB", "topic": "a/{id}"}
+    small = {"name": "small", "interval": "100ms", "payload": "10B", "topic": "b/{id}"}
+    result = il.run(
+        {
+            "network": {"fidelity": level, "link": {"queue": 100}, "links": [link]},
+            "traffic": {"duration": "4s", "publishers": [large, small]},
+        }
+    )
+
+    assert result.telemetry.query("bytes == 10")["to_broker_s"].max() > 0.1
+    assert result.waits["drops"].sum() == 0
 
 
 def test_the_recording_covers_the_range_that_the_manual_states():
