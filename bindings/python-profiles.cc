@@ -11,6 +11,7 @@
 
 #include "python-run.h"
 
+#include "ns3/charge-table.h"
 #include "ns3/cost-models.h"
 #include "ns3/crypto-profile.h"
 #include "ns3/network-description.h"
@@ -135,6 +136,11 @@ BindProfiles(py::module_& module)
                Locked(),
                "The CPU time [s] of an operation at each quantile, for a key size [bit] or a data "
                "size [B]. Empty if the host profile does not have it.");
+    module.def(
+        "operation_family",
+        [](const std::string& operation) { return std::string(GetOperationFamily(operation)); },
+        py::arg("operation"),
+        "The family of an operation of a host profile: public-key, cipher, hash or socket.");
     module.def("profiles",
                &ListProfilePlaces,
                py::arg("scenario"),

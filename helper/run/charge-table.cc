@@ -13,7 +13,7 @@
 
 #include <iterator>
 #include <optional>
-#include <string_view>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -23,22 +23,6 @@ namespace iotledger
 
 namespace
 {
-
-/// @return the family of the operation whose name begins @p text.
-std::string_view
-GetOperationFamily(std::string_view text)
-{
-    const auto algorithm = text.substr(0, text.find('-'));
-    if (algorithm == "sha" || algorithm == "hmac")
-    {
-        return "hash";
-    }
-    if (algorithm == "aes")
-    {
-        return "cipher";
-    }
-    return algorithm == "socket" ? "socket" : "public-key";
-}
 
 /// @return where the figures of a row come from if its cost is unknown; otherwise an empty text.
 std::string
@@ -63,6 +47,21 @@ ReadSubstitute(const ProfileValue& row, std::string_view operation)
 }
 
 } // namespace
+
+std::string_view
+GetOperationFamily(std::string_view text)
+{
+    const auto algorithm = text.substr(0, text.find('-'));
+    if (algorithm == "sha" || algorithm == "hmac")
+    {
+        return "hash";
+    }
+    if (algorithm == "aes")
+    {
+        return "cipher";
+    }
+    return algorithm == "socket" ? "socket" : "public-key";
+}
 
 void
 ChargeTable::ReadProfile(const std::string& nameOrPath)

@@ -12,8 +12,8 @@
 #include "ns3/scenario-error.h"
 
 #include <map>
-#include <set>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -21,6 +21,15 @@ namespace ns3
 {
 namespace iotledger
 {
+
+/**
+ * A processor can have instructions for one family of operations and not for another, so the costs
+ * of one say nothing about those of another. Internal.
+ *
+ * @param text begins with the name of an operation
+ * @return public-key, cipher, hash or socket
+ */
+std::string_view GetOperationFamily(std::string_view text);
 
 /**
  * @brief What a run charged from its host profiles, and which of these costs are unknown. Internal.

@@ -189,6 +189,9 @@ PLAIN = "openssl speed ecdsap256"
         "OpenSSL&gt;speed rsa2048 -multi 4",
         f"pi@multi:~/multi $ sudo nice {MULTI} 2>&1 | tee multi.txt",
         r'PS C:\> & "C:\Program Files\openssl.exe" speed -multi 4 rsa2048',
+        "root@OpenWrt:~# taskset -c 0-3 /usr/bin/openssl speed rsa2048 -multi 4",
+        "$ openssl speed </dev/null -multi 4 rsa2048 2>&1",
+        '<span class="a multi">openssl speed</span> <b>-multi</b> 4',
         "# ${SSL} speed -elapsed -multi 4 rsa2048",
         f"The board is multi-core, so I ran `{MULTI}`",
         f"About openssl speed -multi 4\n$ {MULTI}",
@@ -207,6 +210,41 @@ def test_multi_is_read_however_the_command_is_written(command):
     output = speed_output.read(f"{command}\n{SUM}", "file")
     assert output.timings[Operation("rsa-oaep-decrypt", 2048)].seconds == {0: pytest.approx(0.005)}
     assert "one process of -multi" in output.warnings[0]
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        f"$ {MULTI}",
+        "OpenSSL> speed -multi 4 rsa2048",
+        "$ openssl speed –multi 4 rsa2048",
+        "$ openssl speed \\\n    -multi 4 rsa2048",
+    ],
+    ids=["plain", "prompt", "dash", "continued"],
+)
+def test_a_posted_output_of_four_processes_gives_the_cost_of_one(command, capfd):
+    assert convert(f"{command}\n{SUM}") == 0
+
+    printed = capfd.readouterr()
+    assert re.search(r"RSA-2048 decryption +5\.00 ms .* measured", printed.out)
+    assert "one process of -multi" in printed.err
+
+
+@pytest.mark.long
+@pytest.mark.skipif(not shutil.which("openssl"), reason="needs the program openssl")
+def test_the_sum_of_a_real_multi_gives_the_mean_rate_of_its_processes():
+    arguments = "speed -seconds 1 -multi 2 rsa1024"
+    printed = subprocess.check_output(["openssl", *arguments.split()], text=True)
+    # A child's fields begin with signatures per second. From OpenSSL 3.2 on, decryptions follow.
+    children = [row.split(":") for row in re.findall(r"Got: \+F2:\d+:1024:(\S+)", printed)]
+    rates = [float(fields[3] if len(fields) > 3 else fields[0]) for fields in children]
+    tables = re.sub(r"(?m)^(Forked|Got).*\n", "", printed)
+
+    timings = speed_output.read(f"OpenSSL> {arguments}\n{tables}", "file").timings
+
+    assert len(rates) == 2
+    seconds = timings[Operation("rsa-oaep-decrypt", 1024)].seconds
+    assert seconds == {0: pytest.approx(2 / sum(rates), rel=0.01)}
 
 
 @pytest.mark.parametrize(
@@ -235,6 +273,10 @@ def test_multi_applies_only_to_its_own_command(text):
         (f"{SUM}That was with multi 4.", 4),
         (f"{SUM}$ {MULTI}", 4),
         (f"$ openssl speed\n  -multi 4 rsa2048\n{SUM}", 2),
+        (f"$ openssl speed -mul\nti 4 rsa2048\n{SUM}", 1),
+        (f"$ openssl speed -mu\\\n> lti 4 rsa2048\n{SUM}", 1),
+        (f"{MULTI}\n{VERSION}The table of openssl speed:\n{SUM}", 1),
+        (f"openssl speed -multi 2 md5\n{OTHER}With -multi 4:\n{RSA}", 5),
         (f"$ openssl speed - multi 4 rsa2048\n{SUM}", 1),
         (f"$ openssl speed â€“multi 4 rsa2048\n{SUM}", 1),
         (f"OPTIONS='-multi 4'\nopenssl speed $OPTIONS rsa2048\n{SUM}", 1),
@@ -305,6 +347,7 @@ def test_the_printed_command_has_only_what_that_openssl_knows(version, offered, 
         pytest.param(" " * (5 << 20), [], "board.txt: expected at most 4 MB", id="large"),
         (RSA, ["-o", "board.txt"], "board.txt: expected another file"),
         (RSA, ["--base", "pi"], "--base: "),
+        (RSA, ["--base", ""], "--base: "),
         (RSA, ["--base", "board.yaml"], "--base: "),
         (RSA, ["--duration", "1s"], "--duration: expected no --speed"),
     ],

@@ -26,17 +26,12 @@ TOLERANCE = 0.2  # the relative accuracy that a calibration aims at
 
 
 class Family(Enum):
-    """A processor can have instructions for one family and not for another, so the costs of one
-    say nothing about those of another.
-    """
+    """Operations whose costs can be scaled from each other."""
 
     PUBLIC_KEY = "public-key"
     CIPHER = "cipher"
     HASH = "hash"
     SOCKET = "socket"
-
-
-FAMILIES = {"aes": Family.CIPHER, "sha": Family.HASH, "hmac": Family.HASH, "socket": Family.SOCKET}
 
 
 @dataclass(frozen=True)
@@ -49,7 +44,9 @@ class Operation:
     @property
     def family(self) -> Family:
         """The family of its algorithm."""
-        return FAMILIES.get(self.name.partition("-")[0], Family.PUBLIC_KEY)
+        from .._core import operation_family
+
+        return Family(operation_family(self.name))
 
     def __str__(self) -> str:
         return f"{self.name} {self.bits}" if self.bits else self.name

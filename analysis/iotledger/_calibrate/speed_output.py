@@ -27,8 +27,11 @@ DEFAULT_BLOCKS = [16, 64, 256, 1024, 8192, 16_384]  # [B]; OpenSSL 1.0 lacks the
 LARGEST_WITHOUT_K = 10_000  # [B/s] in a table
 RSA_BITS = (512, 1024, 2048, 3072, 4096)  # those of `openssl speed` that a profile can have
 
+# What stands between a shell's redirections looks like a tag, but can have options.
+TAG = r"</?[a-z](?![^<>\n]{0,200} \W{1,2}multi\b)[^<>\n]{0,200}>"
+MARKUP = re.compile(rf"\x1b\[[\d;?]*[a-z]|{TAG}|\[/?(?:code|b)\]|[|│`*]", re.I)
+
 # The patterns match lowercase text with single spaces.
-MARKUP = re.compile(r"\x1b\[[\d;?]*[a-z]|</?[a-z][^<>\n]{0,200}>|\[/?(?:code|b)\]|[|│`*]", re.I)
 COUNT = r"\d{1,12}"
 NUMBER = r"(?:\d{1,15}(?:\.\d{1,9})?|inf)"
 GAP = r"(?: | ?\n[ >]*(?=\d+\.\d))"  # between cells; e-mail wraps long rows
@@ -42,7 +45,8 @@ CLASSIC = rf"\b(rsa \d{{3,4}} bits?|{CURVE})"
 CONTINUATION = r"[\\^]\n+(?:> ?|more\? )*"  # of a line in sh or cmd.exe, with the next prompt
 PROGRAM = rf"openssl[\w.\"'}})-]{{0,12}}(?: | ?> ?| {CONTINUATION})"  # or OpenSSL's own prompt
 COMMAND = rf"(?:{PROGRAM}speed\b|(?<![\w-])speed(?= --?[a-z]))"  # options show it with any program
-MULTI = r"(?<![a-z@/])multi(?![a-z]|[-_./][a-z])"  # not in a word such as multi-core, or in a path
+WRAPPED_MULTI = rf"(?:\n|{CONTINUATION})?".join("multi")  # a terminal breaks a line anywhere
+MULTI = rf"(?<![a-z@/]){WRAPPED_MULTI}(?![a-z]|[-_./][a-z])"  # not in multi-core, or in a path
 OPTION = r"(?<![\w-])--?"
 VALUE = r"[ =\\]*[\"'“‘]?([\w-]{0,40})"
 
@@ -118,7 +122,6 @@ class _Run:
     blocks: list[int] = field(default_factory=list)  # [B]
     children: int = 0  # of -multi, as far as the output shows them
     algorithm: str = ""  # the latest that -multi has named; its totals may say only "evp"
-    has_output: bool = False
     has_results: bool = False
 
     def option(self, name: str) -> str | None:
@@ -136,7 +139,7 @@ class _Reader:
         self._options_ahead = 0  # how often that line still has the option -multi
         self._loose_multis: list[int] = []  # lines with a `multi` that may apply to any result
         self._result_line = 0  # of the latest result
-        self._has_single_result = False  # whether a result was taken as that of a single process
+        self._has_doubtful_result = False  # whether such a `multi` could change a result
         self._library = ""
         self._timings: dict[Operation, list[Timing]] = {}
         self._warnings: dict[str, int] = {}  # with the first line that each applies to
@@ -174,7 +177,7 @@ class _Reader:
             position = match.start()
             readers[match.re.pattern](*match.groups(""))
         self._end_command(_Run())
-        if self._loose_multis and self._has_single_result:
+        if self._loose_multis and self._has_doubtful_result:
             raise Mismatch(
                 "each result directly below its command, because the text has 'multi'",
                 "a result that may be the sum of several processes",
@@ -207,9 +210,9 @@ class _Reader:
         self._options_ahead = sum(len(re.findall(OPTION + MULTI, run.arguments)) for run in runs)
 
     def _end_command(self, following: _Run) -> None:
-        """Note each -multi whose output has not followed, unless the next command repeats it."""
+        """Note each -multi that has no results, unless the next command repeats it."""
         for run in (self._run, *self._next_runs):
-            if not run.has_output and run.option("multi") not in (None, following.option("multi")):
+            if not run.has_results and run.option("multi") not in (None, following.option("multi")):
                 self._loose_multis.append(run.line)
 
     def _read_multi(self) -> None:
@@ -220,7 +223,7 @@ class _Reader:
 
     def _read_cell(self) -> None:
         """Handle a result of any algorithm, even of one that no profile has."""
-        self._run.has_output = self._run.has_results = True
+        self._run.has_results = True
         self._result_line = self._line
 
     def _begin_run(self) -> None:
@@ -236,7 +239,6 @@ class _Reader:
                 # The command may have run again, unless it shows its processes each time.
                 if ended.option("multi") is not None and not ended.children:
                     self._run.follows_multi = ended.line
-        self._run.has_output = True
 
     def _read_version(self, product: str, version: str) -> None:
         self._begin_run()
@@ -351,8 +353,10 @@ class _Reader:
         if multi is not None and not processes:
             raise self._refuse("the number of processes after -multi", self._run.arguments)
         if processes:
+            if not self._run.children and self._loose_multis:
+                self._has_doubtful_result |= self._loose_multis[-1] > self._run.line
             return processes, Rank.SUM
-        self._has_single_result = True
+        self._has_doubtful_result = True
         if self._run.follows_multi:
             self._loose_multis.append(self._run.follows_multi)
         return 1, Rank.RESULT

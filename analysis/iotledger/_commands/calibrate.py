@@ -152,7 +152,8 @@ def execute(options: argparse.Namespace) -> int:
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
     if options.speed:
-        calibrate_host.convert(options.speed[0], output, options.base or BASE)
+        base = BASE if options.base is None else options.base
+        calibrate_host.convert(options.speed[0], output, base)
         return DONE
     paths = {"openssl": options.openssl, "extend": options.extend}
     keywords: dict[str, str | float] = {name: str(path) for name, path in paths.items() if path}
