@@ -226,7 +226,7 @@ def test_a_posted_output_of_four_processes_gives_the_cost_of_one(command, capfd)
     assert convert(f"{command}\n{SUM}") == 0
 
     printed = capfd.readouterr()
-    assert re.search(r"RSA-2048 decryption +5\.00 ms .* measured", printed.out)
+    assert re.search(r"RSA-2048 decryption\W+5\.00 ms .* measured", printed.out)
     assert "one process of -multi" in printed.err
 
 

@@ -88,7 +88,8 @@ def scheme(operation):
 TELEMETRY = {"traffic": {"duration": "3s", "publishers": {"count": 1, "interval": "1s"}}}
 SECURED = {**TELEMETRY, "network.transport": "tls"}
 VERIFICATION = {"keyVerification": {"protocol": "mtp", "devices": 2, "rounds": 1}}
-ROUND = {"label": "create", "operation": "CreateAsset", "txNumber": 2}
+RATE = {"type": "fixed-rate", "opts": {"tps": 5}}
+ROUND = {"label": "create", "operation": "CreateAsset", "txNumber": 2, "rateControl": RATE}
 LEDGER = {"fabric": {"orderers": 1}, "workload": {"clients": 1, "rounds": [ROUND]}}
 
 
