@@ -29,7 +29,8 @@ TEXTS = (  # columns that are text in every table that has them
     "outcome", "party", "pattern", "payload", "peer", "policy", "profile", "property", "protocol", "provider",
     "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round", "scheme", "section",
     "server", "service", "site", "source", "standard", "stream", "subscriber", "target", "text", "tier", "to",
-    "top_node", "topic", "topology", "transport", "type", "unit", "use", "validation", "varied", "viewer", "violation",
+    "top_node", "topic", "topology", "transport", "type", "unit", "unknown", "use", "validation", "varied", "viewer",
+    "violation",
 )
 
 SECRET_KEYS = (  # keys whose values are never shown
@@ -1345,6 +1346,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "key_bits": (
                 "integer", "",
                 "Size of the RSA key or of the modulus of modexp in bits. Empty for other operations."),
+            "unknown": (
+                "text", "",
+                "If the cost is unknown for the profile's machine, where the charged time comes from, such as: "
+                "taken from raspberry-pi-4. Otherwise empty."),
         },
     },
     "checks": {
