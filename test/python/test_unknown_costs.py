@@ -4,6 +4,7 @@
 """The costs that an output of `openssl speed` says nothing about, in `calibrate` and in runs."""
 
 import re
+import tarfile
 import warnings
 from pathlib import Path
 
@@ -106,6 +107,15 @@ def test_the_other_families_have_the_costs_of_the_base_profile(measured, capfd):
     assert is_like("raspberry-pi-4", "socket-write", 100) == (measured != "public-key")
 
 
+def test_aes_instructions_do_not_make_a_board_faster_at_rsa(capfd):
+    calibrate(AES)
+
+    assert re.search("RSA-2048 decryption .* unknown", capfd.readouterr().out)
+    # By lelegard/rsabench, a Raspberry Pi 4 takes 9.2 ms.
+    (seconds,) = _core.host_costs("board.yaml", "rsa-oaep-decrypt", 2048, [0.5])
+    assert seconds == pytest.approx(9.2e-3, rel=0.1)
+
+
 def test_an_output_with_all_families_has_no_unknown_costs(capfd):
     calibrate(AES + SHA + RSA)
     assert "unknown" not in "".join(capfd.readouterr())
@@ -183,6 +193,16 @@ def test_an_older_profile_warns_of_a_cost_from_another_family(relative, count):
     path.write_text(yaml.safe_dump(profile))
 
     _, lines = call(il.run, computing("ecdsa-p256-sign", str(path)))
+
+    assert ["were scaled from cipher costs" in line for line in lines] == [True] * count
+
+
+@pytest.mark.parametrize("operation, count", [("sha-256", 1), ("ecdsa-p256-sign", 0)])
+def test_a_profile_that_release_1_1_0_made_from_aes_and_rsa_has_unknown_hashes(operation, count):
+    with tarfile.open(ROOT / "test" / "released" / "700f59d2" / "stored.tar.xz") as stored:
+        Path("board.yaml").write_bytes(stored.extractfile("./profiles/board.yaml").read())
+
+    _, lines = call(il.run, computing(operation, str(Path("board.yaml").absolute())))
 
     assert ["were scaled from cipher costs" in line for line in lines] == [True] * count
 

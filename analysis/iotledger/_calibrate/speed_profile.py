@@ -205,7 +205,7 @@ def _find_relative(operation: Operation, measured: Iterable[Operation]) -> Opera
         differing_words = set(other.name.split("-")) ^ set(operation.name.split("-"))
         return preference, len(differing_words), abs(other.bits - bits)
 
-    return min(relatives, key=distance, default=None)
+    return min(relatives, key=distance) if relatives else None
 
 
 def _fit_line(seconds: dict[int, float]) -> dict[str, float]:
