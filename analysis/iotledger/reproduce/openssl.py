@@ -31,6 +31,8 @@ ROUNDS = 8  # the speed of a virtual machine can halve from one second to the ne
 CALIBRATION_S = 1.0  # as long as the shortest measurement of `openssl speed`
 BLOCK_BYTES = 131_072  # so large that the setup of an AES key, which only we time, does not count
 OPTIONAL = ("ec-", "modexp", "hmac", "sha-1", "sha-512", "ed25519-")  # the start of their names
+# With AVX-512 IFMA, OpenSSL computes both exponentiations of RSA at once, in the time of one.
+WITHOUT_IFMA = {"OPENSSL_ia32cap": "~0:~0x200000"}
 
 
 @dataclass(frozen=True)
@@ -159,8 +161,9 @@ def _run_both(
     profiles: list[Path] = []
     output = stem.with_suffix(".txt")
     command = ["openssl", "speed", "-seconds", "1", *arguments.split()]
+    environment = {**os.environ, **WITHOUT_IFMA} if alone == "modexp" else None
     with _one_processor(), output.open("wb") as file:
-        with subprocess.Popen(command, stdout=file, stderr=subprocess.STDOUT) as speed:
+        with subprocess.Popen(command, stdout=file, stderr=file, env=environment) as speed:
             while not profiles or speed.poll() is None:
                 profiles.append(Path(f"{stem}-{len(profiles) + 1}.yaml"))
                 _core.calibrate(
