@@ -146,6 +146,7 @@ main(int argc, char* argv[])
     topology->AssignStreams(0);
     auto transport = CreateObject<TcpTransport>();
     auto broker = CreateObject<MqttBroker>();
+    broker->SetAttribute("Mosquitto", StringValue("2.0.11")); // as in the recording of doc/tcp.rst
     broker->SetTransport(transport);
     servers.Get(0)->AddApplication(broker);
 

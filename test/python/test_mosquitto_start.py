@@ -73,7 +73,8 @@ def start(config, *arguments):
 
 def load(keys=""):
     traffic = "traffic: { duration: 1s, patience: 2s, publishers: { interval: 500ms } }"
-    Path("a.yaml").write_text(f"mqtt: {{ config: mosquitto.conf, {keys} }}\n{traffic}")
+    mqtt = f"mqtt: {{ config: mosquitto.conf, mosquitto: 2.0.11, {keys} }}"
+    Path("a.yaml").write_text(f"{mqtt}\n{traffic}")
     return il.Scenario.load("a.yaml")
 
 

@@ -19,6 +19,7 @@ import packets  # noqa: E402
 OPEN = "accepts any user name and password"
 SCENARIO = """
 mqtt:
+  mosquitto: 2.0.11
   maxKeepAlive: 30s
   allowAnonymous: true
   users: [{ name: ann, password: "0123" }, { name: bob, password: "b: #ü" }]

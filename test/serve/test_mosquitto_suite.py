@@ -47,7 +47,7 @@ def outcomes(tmp_path_factory):
     """
     folder = tmp_path_factory.mktemp("mosquitto")
     tests = shutil.copytree(SOURCE, folder / "test", ignore_dangling_symlinks=True)
-    (folder / "broker.yaml").write_text("name: broker\n")
+    (folder / "broker.yaml").write_text("name: broker\nmqtt: { mosquitto: 2.0.11 }\n")
     # This is called with -v -p PORT. It is killed, as a report would take longer than the test.
     stand_in = folder / "stand-in"
     stand_in.write_text(

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import os
 import pathlib
 import re
 import shutil
@@ -26,11 +27,11 @@ class MosquittoError(RuntimeError):
 
 
 def find_program(name: str = "mosquitto") -> str:
-    """@return the path of a program, also if /usr/sbin is not on PATH."""
+    """@return the absolute path of a program, also if /usr/sbin is not on PATH."""
     path = shutil.which(name) or shutil.which(name, path="/usr/sbin:/usr/local/sbin:/usr/bin")
     if path is None:
         raise MosquittoError(f"{name} is not installed; expected Debian's package mosquitto")
-    return path
+    return os.path.abspath(path)
 
 
 def package_version(program: str = "mosquitto") -> str:

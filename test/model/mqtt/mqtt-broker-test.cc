@@ -172,6 +172,7 @@ TEST_F(MqttBrokerTest, CutsOffASilentClientAfterOneAndAHalfKeepAlives)
 // mosquitto 2.0.11, src/keepalive.c: it looks when it starts, and each 6 s from then on.
 TEST_F(MqttBrokerTest, LooksForSilentClientsNowAndThen)
 {
+    broker->SetAttribute("Mosquitto", StringValue("2.0.11"));
     RawPeer silent(transport, 1883);
     silent.Connect("silent", 10); // at 2 ms
     RunUntil(Seconds(1000));
