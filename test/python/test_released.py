@@ -94,6 +94,11 @@ def test_a_stored_sweep_resumes_with_the_broker_that_it_began_with(stored):
         plan = sweeps.make_plan(scenario.core, stored / "result", keep=True)
 
     assert {yaml.safe_load(point.yaml)["mqtt"]["mosquitto"] for point in plan.points} == {"2.0.11"}
+
+
+@pytest.mark.parametrize("stored", ["10c2fa7", "4475637"], indirect=True)
+def test_a_stored_scenario_that_is_older_than_the_key_has_the_broker_of_its_time(stored):
+    assert "mosquitto: 2" not in (stored / "result" / "scenario.yaml").read_text()
     assert il.Scenario.load(stored / "result" / "scenario.yaml").get("mqtt.mosquitto") == "2.0.11"
 
 
@@ -249,7 +254,7 @@ def test_a_stored_failure_replays_and_explore_goes_on_in_its_folder(stored, monk
 
     for failure in then["failures"]:
         assert il.run(failure["file"]).answer.violations == {1: failure["text"]}
-    assert cli.main(["explore", "billing.yaml", "--out", "explore"]) == 1
+    assert cli.main(["explore", "billing.yaml", "--set", "mqtt.mosquitto=2.0.11", "--out", "explore"]) == 1
 
     today = json.loads(summary.read_text())
     assert then.get("format", 1) == today["format"] == 1 and fields_in(then) <= fields_in(today)

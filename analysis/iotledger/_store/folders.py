@@ -18,7 +18,7 @@ from typing import Any, Collection, Iterable, Mapping, Sequence
 
 import yaml
 
-from .._base.points import ASKING_LINES, yaml_text, yaml_value
+from .._base.points import ASKING_LINES, expand, yaml_text, yaml_value
 from .._base.traces import Traces
 from . import cpp_results, manifest, point_defaults, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
@@ -150,6 +150,8 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
     @param scenario compiled, as `iotledger._core.Scenario`
     @return that, and what it has otherwise, there and here
     """
+    if not (folder / "scenario.yaml").is_file():
+        return _with_defaults_of_stages(folder, scenario)
     with contextlib.suppress(OtherResults):
         inputs = Inputs(scenario.to_yaml())
         try:
@@ -170,6 +172,21 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
             older.set(stored.FORMAT, scenario.get(stored.FORMAT))
             return older, changed
     return scenario, {}
+
+
+def _with_defaults_of_stages(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
+    """Return what `with_older_defaults` does, for a study that 1.1.0 left with nothing but the runs of its stages."""
+    if not (folder / STAGES).is_dir():
+        return scenario, {}
+    first = expand(scenario)[0]
+    runs = sorted((folder / STAGES / f"{first.folder}-x1" / first.folder).glob("run*"))
+    found = compare_runs(runs, scenario.at_point(first.values).to_yaml(), Inputs(scenario.to_yaml()))
+    if not found or found.said or not found.defaults:
+        return scenario, {}
+    older = copy.copy(scenario)
+    for key, (there, _) in found.defaults.items():
+        older.set(key, yaml_text(there))
+    return older, found.defaults
 
 
 def _import_as_released(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
