@@ -127,7 +127,7 @@ MqttSessions::Restore(const MqttSession& saved)
     NoteReceiver(session);
     session.incoming = saved.incoming;
     session.bridge = saved.bridge;
-    session.hasListener = m_limits.options.perListenerSettings;
+    session.hasListener = m_limits.options.perListenerSettings && saved.hasListener;
     if (!m_limits.release.HasFaultBefore(MosquittoRelease::EXPIRES_RESTORED))
     {
         Leave(session);
