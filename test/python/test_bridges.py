@@ -203,9 +203,11 @@ def configured(tmp_path):
     return configured
 
 
-def test_mosquitto_fills_a_slow_link_beyond_its_window(configured):
-    scenario = configured("topic t/# out 1", delay="300ms")
-    assert fates(scenario.set("traffic.publishers.count", 10)) == {"ok": 3000}
+def test_only_an_old_mosquitto_fills_a_slow_link_beyond_its_window(configured):
+    scenario = configured("topic t/# out 1", delay="300ms").set("traffic.publishers.count", 10)
+
+    assert fates(scenario).keys() == {"ok", "dropped by the broker"}
+    assert fates(scenario.set("mqtt.mosquitto", "2.0.11")) == {"ok": 3000}
 
 
 def test_remote_session_of_mosquittos_mqtt_5_bridge_ends_with_its_connection(configured):

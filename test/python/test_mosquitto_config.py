@@ -321,7 +321,7 @@ def test_option_of_a_bridge_becomes_its_field(load, lines, field, value):
 
 def test_constant_restart_timeout_needs_release_2_0_15(load):
     config = OPEN + BRIDGE.replace("10 10", "2")
-    assert "reconnectDelay" not in keys(load(config))["bridge"]
+    assert "reconnectDelay" not in keys(load(config, "mosquitto: 2.0.14"))["bridge"]
     assert keys(load(config, "mosquitto: 2.0.15"))["bridge"]["maxReconnectDelay"] == "2s"
 
 

@@ -49,7 +49,7 @@ TEST_F(BrokerEventsTest, TellWhatTheBrokerCannotKeep)
     auto reader = MakePeer("reader", "t", 1);
     auto sender = MakePeer("sender");
     RunUntil(MilliSeconds(10));
-    for (int i = 0; i < 3; ++i) // one under way, one waits
+    for (int i = 0; i < 4; ++i) // one under way; as many as both limits together wait
     {
         sender->Publish("t", SharedBytes("x"), 1);
     }
@@ -65,7 +65,8 @@ TEST_F(BrokerEventsTest, TellWhatTheBrokerCannotKeep)
     RunUntil(MilliSeconds(30));
     watcher.Finish();
     const auto text = eventLog.GetTable().ToString();
-    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 1 + 10 + 1);
+    EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 1 + 10 + 1 + 1);
     EXPECT_NE(text.find("1,0.03,broker,message-dropped,11 more for reader,reader,,,11,,,\n"),
               std::string::npos);
+    EXPECT_NE(text.find("1,0.03,broker,window-full,2 held back,,,,2,,,\n"), std::string::npos);
 }

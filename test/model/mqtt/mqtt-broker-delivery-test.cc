@@ -279,13 +279,13 @@ TEST_F(MqttBrokerDelivery, LetsAPlugInPublishWhenAMessageIsDropped)
         "Dropped",
         Callback<void, const std::string&, const MqttPublish&>(tell));
     RunUntil(MilliSeconds(10));
-    for (const std::string payload : {"1", "2", "3", "4"})
+    for (const std::string payload : {"1", "2", "3", "4", "5"}) // one is in flight, and two wait
     {
         broker->PublishLocally("t", SharedBytes(payload), 1);
     }
     RunUntil(MilliSeconds(20));
 
-    EXPECT_EQ(GetPayloads(*witness), (Payloads{"full3", "other3", "full4", "other4"}));
+    EXPECT_EQ(GetPayloads(*witness), (Payloads{"full4", "other4", "full5", "other5"}));
     EXPECT_EQ(GetPayloads(*other), Payloads{"1"});
 }
 
