@@ -1102,8 +1102,9 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
             Transmit(from, MqttConnack{false, reason, {}});
         }
         End(from, MqttSessionEnd::REFUSED);
-        if (m_deviates && FindMqttRestriction(connect, m_limits, PeekPointer(m_access)) ==
-                              MqttRestriction::KEEP_ALIVE)
+        constexpr auto KEEP_ALIVE = MqttRestriction::KEEP_ALIVE;
+        if (m_deviates && reason == GetMqttReasonCode(KEEP_ALIVE) &&
+            FindMqttRestriction(connect, m_limits, PeekPointer(m_access)) == KEEP_ALIVE)
         {
             // src/handle_connect.c checks the keep-alive only after it has stored the will.
             MqttSession refused;
