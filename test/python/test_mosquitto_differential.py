@@ -13,9 +13,9 @@ import pytest
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "test" / "mosquitto"))
 
-from differential import command, known, recording, settings  # noqa: E402
+from differential import command, known, loads, recording, settings  # noqa: E402
 from differential.case import Case  # noqa: E402
-from differential.generator import generate  # noqa: E402
+from differential.generator import LOAD_EVERY, generate  # noqa: E402
 from differential.outcome import Event, Outcome, find_differences, summarize  # noqa: E402
 from differential.real import RealRun  # noqa: E402
 from differential.reduction import reduce  # noqa: E402
@@ -71,6 +71,16 @@ def test_the_simulator_gives_the_recorded_outcome(case: Case, real: Outcome) -> 
 def test_the_recorded_cases_have_every_option() -> None:
     for option in (*settings.BROKER_OPTIONS, *settings.BRIDGE_OPTIONS):
         assert any(case.values(option) for case, _ in RECORDED), option
+
+
+@pytest.mark.parametrize("release", ["2.0.11", "2.0.20"])
+def test_the_recorded_cases_have_every_kind_of_load(release: str) -> None:
+    cases = [case for case, _ in RECORDED if case.release == release]
+    seeds = [case.seed for case in cases if case.seed % LOAD_EVERY == 0]
+
+    for write in loads.KINDS:
+        written = [replace(write(loads.Script(seed)), release=release) for seed in seeds]
+        assert any(case in cases for case in written), write.__name__
 
 
 def test_generated_cases_are_in_order_and_can_be_stored() -> None:
