@@ -134,14 +134,14 @@ def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_pat
 
     assert cli.main(["run", str(path), "--out", str(out), "--jobs", "1"]) == 0
 
-    # The queue of 100 and the window of 20 hold 120 of the 300 messages.
-    assert len(pandas.read_csv(out / "devices.csv")) == 120
+    # Of the 300 messages, 20 are in flight, and mosquitto adds the window to the queue of 100.
+    assert len(pandas.read_csv(out / "devices.csv")) == 140
     assert (
-        "180 messages from group sensor: dropped by the broker (mqtt.maxQueuedMessages)"
+        "160 messages from group sensor: dropped by the broker (mqtt.maxQueuedMessages)"
         in capfd.readouterr().out
     )
     assert re.search(
-        r"dropped by the broker</td>\s*<td[^>]*>reader1</td>\s*<td[^>]*>180<",
+        r"dropped by the broker</td>\s*<td[^>]*>reader1</td>\s*<td[^>]*>160<",
         (out / "report.html").read_text(),
     )
     means = pandas.read_csv(out / "summary.csv").set_index("quantity")["mean"]
@@ -152,9 +152,9 @@ def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_pat
         "balance.sensor.loss",
         "sensor.message.delivery",
     ]
-    assert means[quantities].tolist() == [120, 180, 180, 0.6, 0.4]
+    assert means[quantities].tolist() == pytest.approx([140, 160, 160, 160 / 300, 140 / 300])
     for condition, told in (
-        ("loss < 1%", "loss 60 %"),
+        ("loss < 1%", "loss 53.3 %"),
         ("loss < 70% and p50 latency < 1s", r"p50 latency \d\d.\d s"),
     ):
         cli.main(
