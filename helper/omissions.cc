@@ -257,15 +257,6 @@ CheckTransport(const ScenarioPoint& point, const Links& links, const Warn& warn)
                         "at message level, the time that TCP's acknowledgements occupy a link. "
                         "This link appears faster than it is; use network.fidelity: packet");
         }
-        if (hasPackets && segments > 1 && link.GetTime("sleepAfter").IsStrictlyPositive() &&
-            link.GetTime("wakeTime") >
-                point.GetTime("network.tcp.minRto") + 2 * link.GetTime("delay"))
-        {
-            link.Report(warn,
-                        "wakeTime",
-                        "undoing a spurious TCP timeout (RFC 5682). A connection slows down more "
-                        "than on Linux after this radio has woken up");
-        }
     }
     if (point.Has("mqtt") && !point.GetFlag("mqtt.noDelay") &&
         point.FindText("network.tcp.quickAck") != "true")

@@ -57,16 +57,6 @@ RULES = [
         {**LARGE, "network.link.rate": "1Mbps", "network.link.downRate": "50kbps"},
         WHOLE,
     ),
-    (
-        "spurious",
-        {
-            **LARGE,
-            "network.fidelity": "packet",
-            "network.link.wakeTime": "1s",
-            "network.link.sleepAfter": "10s",
-        },
-        {"network.tcp.minRto": "2s"},
-    ),
     ("quick", {**TRAFFIC, "mqtt.noDelay": False}, {"mqtt.noDelay": True}),
     (
         "shared radio",

@@ -10,13 +10,13 @@ RECORDED = tcp.read_recorded()
 LOSSES = sorted(RECORDED.loc[RECORDED["pattern"] == "sparse", "loss_percent"].unique())
 
 
-# doc/tcp.rst says why.
-MISSED = {("busy", 1.0): ["acknowledgement p50"]}
+# doc/tcp.rst lists them.
+MISSED = {("busy", 1.0): ["acknowledgement p50"], ("large", 0.1): ["delivery p95", "acknowledgement p95"]}
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("loss", LOSSES)
-@pytest.mark.parametrize("pattern", ["sparse", "busy"])
+@pytest.mark.parametrize("pattern", ["sparse", "busy", "large"])
 def test_messages_take_as_long_as_over_a_real_machines_tcp(pattern, loss):
     """Median and 95th percentile, within 20 %."""
     missed = [row.item for row in tcp.compare(RECORDED, pattern, loss) if not row.holds]

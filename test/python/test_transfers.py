@@ -56,6 +56,16 @@ def test_a_small_message_fits_behind_a_large_one(level):
     assert result.waits["drops"].sum() == 0
 
 
+@pytest.mark.parametrize("level", transfers.LEVELS)
+def test_a_link_that_is_slower_than_the_timeout_stays_in_use(level):
+    """A segment takes 0.75 s, and the first timeout is 0.3 s."""
+    link = {"rate": "16kbps", "delay": "20ms"}
+    publishers = {"interval": "120s", "payload": "30KB"}
+    transmission = 30 * 1024 * 1500 / 1448 * 8 / 16_000
+
+    assert 1 <= find_mean_latency(level, link, "480s", publishers) / transmission <= 1.1
+
+
 def test_the_recording_covers_the_range_that_the_manual_states():
     limits = RECORDED[["size_bytes", "round_trip_ms", "rate_mbps"]].agg(["min", "max"])
 

@@ -112,6 +112,7 @@ FlowWindow::HandleTimeout()
 {
     HandleLoss();
     m_size = 1; // RFC 5681, section 3.1: the loss window
+    m_cubic = {};
     m_hyStart = {};
 }
 

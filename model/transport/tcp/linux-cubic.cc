@@ -150,8 +150,9 @@ LinuxCubic::CwndEvent(Ptr<TcpSocketState> /* state */, TcpSocketState::TcpCAEven
 void
 LinuxCubic::CongestionStateSet(Ptr<TcpSocketState> /* state */, TcpSocketState::TcpCongState_t next)
 {
-    if (next == TcpSocketState::CA_LOSS) // Linux, cubictcp_state
+    if (next == TcpSocketState::CA_LOSS) // Linux, cubictcp_state, but for its delay_min
     {
+        m_window = {};
         m_hyStart = {};
     }
 }

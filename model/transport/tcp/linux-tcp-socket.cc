@@ -397,7 +397,8 @@ LinuxTcpSocket::EstimateRtt(const TcpHeader& header)
     // Once a delay has stepped up, the shortest round trip says nothing about an acknowledgement.
     const bool trustsStamp = NetworkCuts::HasDelayStep() && header.HasOption(TcpOption::TS);
     if (m_state != SYN_SENT && acked > head && !hasSample &&
-        (trustsStamp || IsOfFirstSending(head)))
+        (trustsStamp || IsOfFirstSending(head) ||
+         (IsTimeoutSpurious() && acked < m_tcb->m_highTxMark.Get())))
     {
         // RFC 7323, section 4.1; Linux, tcp_ack_update_rtt.
         m_history.clear();
@@ -420,6 +421,35 @@ LinuxTcpSocket::IsOfFirstSending(SequenceNumber32 begin) const
     return std::any_of(m_flights.begin(), m_flights.end(), [&](const SentSegment& flight) {
         return flight.isAgain && flight.begin == begin && GetNow() - flight.sent < m_tcb->m_minRtt;
     });
+}
+
+bool
+LinuxTcpSocket::IsTimeoutSpurious() const
+{
+    return m_beforeTimeout && m_timestampEnabled &&
+           m_tcb->m_rcvTimestampEchoReply < m_beforeTimeout->stamp;
+}
+
+void
+LinuxTcpSocket::UndoTimeout()
+{
+    // ns-3's buffer forgets that segments are lost only if it takes them for unsent.
+    m_txBuffer->ResetSentList();
+    auto begin = m_txBuffer->HeadSequence();
+    for (const auto end : m_sentEnds)
+    {
+        m_txBuffer->CopyFromSequence(end - begin, begin);
+        begin = end;
+    }
+    m_flights.clear();
+    m_history = std::move(m_beforeTimeout->history);
+    m_recover = m_txBuffer->HeadSequence();
+    m_recoverActive = false;
+    m_tcb->m_nextTxSequence = m_tcb->m_highTxMark;
+    m_tcb->m_cWnd = m_beforeTimeout->window;
+    m_tcb->m_ssThresh = m_beforeTimeout->threshold;
+    m_congestionControl->CongestionStateSet(m_tcb, TcpSocketState::CA_OPEN);
+    m_tcb->m_congState = TcpSocketState::CA_OPEN;
 }
 
 void
@@ -513,6 +543,14 @@ LinuxTcpSocket::TakeWaitingAck()
 void
 LinuxTcpSocket::TakeAck(Ptr<Packet> packet, const TcpHeader& header)
 {
+    if (m_beforeTimeout && header.GetAckNumber() > m_txBuffer->HeadSequence())
+    {
+        if (IsTimeoutSpurious() && m_state == ESTABLISHED && m_txBuffer->GetSacked() == 0)
+        {
+            UndoTimeout();
+        }
+        m_beforeTimeout = nullptr;
+    }
     const uint32_t window = m_tcb->m_cWnd;
     const bool mayGrow = m_use.MayGrow(m_tcb->GetCwndInSegments(), window < m_tcb->m_ssThresh) &&
                          !WaitsForOwnLink(static_cast<uint32_t>(m_sentEnds.size()));
@@ -578,6 +616,12 @@ LinuxTcpSocket::ReTxTimeout()
     const Time timeout = m_rto;
     const uint32_t threshold = m_tcb->m_ssThresh;
     const bool isRecovering = m_tcb->m_congState == TcpSocketState::CA_RECOVERY;
+    if (m_state == ESTABLISHED && m_tcb->m_congState == TcpSocketState::CA_OPEN &&
+        UnAckDataCount() > 0)
+    {
+        m_beforeTimeout = std::make_shared<BeforeTimeout>(
+            BeforeTimeout{m_tcb->m_cWnd, threshold, TcpOptionTS::NowToTsValue(), m_history});
+    }
     TcpSocketBase::ReTxTimeout();
     if (isRecovering)
     {

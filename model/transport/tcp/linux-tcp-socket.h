@@ -11,7 +11,9 @@
 #include "ns3/tcp-socket-base.h"
 
 #include <algorithm>
+#include <deque>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -37,7 +39,8 @@ enum class SocketObstacle : uint8_t;
  *
  * Values such as the shortest retransmission time-out are attributes of TcpTransport.
  *
- * Left out: F-RTO (RFC 5682) and quick acknowledgements of full segments.
+ * Left out: F-RTO (RFC 5682), as time stamps alone show a spurious timeout here, and quick
+ * acknowledgements of full segments.
  * doc/tcp.rst compares the socket with real machines.
  */
 class LinuxTcpSocket : public TcpSocketBase
@@ -155,6 +158,15 @@ class LinuxTcpSocket : public TcpSocketBase
         bool isAgain; //!< it is a retransmission
     };
 
+    /// What a retransmission timeout has changed.
+    struct BeforeTimeout
+    {
+        uint32_t window;    //!< [B]
+        uint32_t threshold; //!< [B] of slow start
+        uint32_t stamp;     //!< [ms] of the first retransmission
+        std::deque<RttHistory> history;
+    };
+
     /// Sends the window, and again while no data comes: an ns-3 peer does not probe a window that
     /// is small but open.
     /// @param next the byte that is awaited @param wait until the next time
@@ -172,6 +184,13 @@ class LinuxTcpSocket : public TcpSocketBase
     /// @return whether an acknowledgement that comes now must answer the first sending of the
     /// segment at @p begin, as it follows the retransmission sooner than any round trip took.
     bool IsOfFirstSending(SequenceNumber32 begin) const;
+
+    /// @return whether the first new acknowledgment after a timeout echoes a time stamp from before
+    /// it, so that the data was only late (RFC 3522; Linux, tcp_packet_delayed).
+    bool IsTimeoutSpurious() const;
+
+    /// Takes nothing for lost, and restores the window (Linux, tcp_try_undo_loss).
+    void UndoTimeout();
 
     /// Forgets the flights that @p header acknowledges. @return when the last of them was sent
     Time TakeArrived(const TcpHeader& header);
@@ -208,6 +227,7 @@ class LinuxTcpSocket : public TcpSocketBase
     SequenceNumber32 m_probedUpTo;      //!< what had been sent at the last probe
     uint32_t m_probeStamp{0};           //!< time stamp of the last probe [ms]
     WindowUse m_use;
+    std::shared_ptr<BeforeTimeout> m_beforeTimeout; //!< null: there is none to undo
     Time m_probeAt;
     EventId m_probe;
     TcpHeader m_waitingAck;      //!< tells of later segments
