@@ -124,7 +124,8 @@ def test_without_further_runs_there_are_only_facts() -> None:
 
 @pytest.mark.long
 def test_a_queue_that_overflows_during_an_outage_has_its_key() -> None:
-    scenario = sender(10, "200ms", 1, mqtt={"bridgedBrokers": 2, "maxQueuedMessages": 20})
+    mqtt = {"bridgedBrokers": 2, "maxQueuedMessages": 20, "maxInflightMessages": 5}
+    scenario = sender(10, "200ms", 1, mqtt=mqtt)
     scenario["faults"] = [{"type": "link-down", "node": "broker", "at": "2s", "until": "8s"}]
 
     result = il.run({**scenario, "require": "loss < 1%"}, advice=True)
