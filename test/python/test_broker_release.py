@@ -106,6 +106,12 @@ def test_a_release_whose_window_was_never_full_is_not_named(settings: dict[str, 
     assert not result.events["event"].str.startswith("window-").any()
 
 
+def test_a_limit_of_the_bytes_in_flight_is_named() -> None:
+    result = run(BURST, {"mqtt.maxInflightMessages": 100, "mqtt.maxInflightBytes": "1B"})
+
+    assert "mqtt.maxInflightBytes" in result.answer.trust.text
+
+
 def test_the_full_window_of_a_bridge_is_named() -> None:
     settings = {
         "mqtt.bridgedBrokers": 1,

@@ -13,7 +13,7 @@ from .._base.definitions import BATTERY
 from .._base.text import human, listed, noun, shortened, wrapped
 from . import ranges
 from .ranges import OPERATIONS, Departure
-from .shares import ENERGY, Focus, Shares
+from .shares import ENERGY, Focus, Shares, Window
 
 NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
@@ -97,21 +97,23 @@ def of_delay(key: str, seconds: float) -> Remark:
     )
 
 
-def of_window(release: str, is_exceeded: bool) -> Remark:
+def of_window(window: Window) -> Remark:
     """Return the remark about a broker that has reached its in-flight limit."""
-    key = "mqtt.maxInflightMessages"
-    if is_exceeded:
+    release, key = window.release, "mqtt.maxInflightMessages"
+    if window.is_exceeded:
         versions = [
             f"This rests on mosquitto {release}, which exceeded {key}; see mqtt.mosquitto.",
             f"{key} was exceeded (mqtt.mosquitto: {release}).",
         ]
     else:
+        if window.limits_bytes:
+            key += " or mqtt.maxInflightBytes"
         versions = [
             f"The in-flight limit of mosquitto {release} held messages back; see {key} and "
             "mqtt.mosquitto.",
             f"{key} held messages back (mqtt.mosquitto: {release}).",
         ]
-    return Remark(WINDOW, float(is_exceeded), versions)
+    return Remark(WINDOW, float(window.is_exceeded), versions)
 
 
 def of_unknown(cost: Cost) -> Remark:

@@ -73,6 +73,15 @@ class Focus:
     may_grow: bool = False  # in a longer run, so that it has no range
 
 
+@dataclass(frozen=True)
+class Window:
+    """A broker's in-flight limit that has held messages back."""
+
+    release: str  # of mosquitto
+    is_exceeded: bool
+    limits_bytes: bool  # in addition to the number of messages
+
+
 class Shares:
     """What one figure is made of."""
 
@@ -146,16 +155,22 @@ class Shares:
         return max(found, key=lambda assumed: assumed[1]) if found else None
 
     @property
-    def window(self) -> tuple[str, bool] | None:
-        """The release of mosquitto whose in-flight limit was reached, and whether it was exceeded.
+    def window(self) -> Window | None:
+        """The in-flight limit that a broker has reached.
 
         There is none if the figure's operations pass no broker.
         """
         events = self._at_point(self._tables.events)["event"]
         if not (events == WINDOW_FULL).any() or not self._is_on_path(Use(BROKER, "", "", None)):
             return None
-        release = self._tables.scenario(self.focus.point).get("mqtt", {}).get("mosquitto")
-        return (release, bool((events == WINDOW_EXCEEDED).any())) if release else None
+        mqtt = self._tables.scenario(self.focus.point).get("mqtt", {})
+        if "mosquitto" not in mqtt:
+            return None
+        return Window(
+            release=mqtt["mosquitto"],
+            is_exceeded=bool((events == WINDOW_EXCEEDED).any()),
+            limits_bytes=mqtt.get("maxInflightBytes", "0B") != "0B",
+        )
 
     @cached_property
     def operations(self) -> dict[str, float]:

@@ -161,7 +161,7 @@ def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tupl
     if delay := shares.assumed_delay:
         yield "delay", remarks.of_delay(*delay)
     if window := shares.window:
-        yield f"window of {window[0]}", remarks.of_window(*window)
+        yield f"window of {window.release}", remarks.of_window(window)
     has_saturated = False  # then the profile of its host needs no remark without a caveat
     for row, cost in rows:
         uses = [use for point, use in row.uses if point == shares.focus.point]
