@@ -55,7 +55,8 @@ MosquittoImport::IsBefore(const std::string& release) const
 {
     const std::string key = "mqtt.mosquitto";
     const auto written = FindWritten(key);
-    return (written.empty() ? ScenarioSchema::Get(key).GetDefault() : written) < release; // as texts
+    // The releases sort as texts.
+    return (written.empty() ? ScenarioSchema::Get(key).GetDefault() : written) < release;
 }
 
 bool

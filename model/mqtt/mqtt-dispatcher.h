@@ -106,7 +106,7 @@ class MqttDispatcher
 
     /// Sends again what @p to has not acknowledged (4.4). @return the packet ids that need a PUBREL
     std::vector<uint16_t> Resume(const MqttConnection& to);
-    void SendNext(const MqttConnection& to); //!< sends waiting messages that may go now
+    void SendNext(const MqttConnection& to);    //!< sends waiting messages that may go now
     void SendBacklog(const MqttConnection& to); //!< the same, for a connection that has just begun
 
     // With RedispatchShared, messages of shared subscriptions go to another member (4.8.2).
