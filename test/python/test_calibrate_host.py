@@ -293,6 +293,66 @@ def test_a_multi_that_may_apply_to_any_result_is_refused(text, line, capfd):
     assert not Path("board.yaml").exists()
 
 
+RSA_SUM = SUM.replace(VERSION, "")
+ECDSA = SINGLE.replace(VERSION, "")
+MULTI_GCM = "openssl speed -multi 4 -evp aes-128-gcm"
+
+
+@pytest.mark.parametrize(
+    "text, line, start",
+    [
+        # The command does not name the algorithm.
+        (f"{MULTI_GCM}\n{GCM}and on a single core:\n{RSA}", 5, 1),
+        (f"{MULTI_GCM}\n{CHILDREN}{GCM}{RSA}", 8, 1),
+        (f"openssl speed -multi 4 md5\n{CHILDREN}{OTHER}{RSA}", 9, 1),
+        (f"{MULTI}\n{RSA_SUM}{RSA.replace('2048', '1024')}", 4, 1),
+        (f"{MULTI}\n+F2:2:2048:800.0:32000.0\n+F4:3:256:5000.0:2000.0", 3, 1),
+        (f"openssl speed -multi $(nproc) rsa2048\n{CHILDREN}{SUM}{ECDSA}", 9, 1),
+        (f"{MULTI} | tail -2; {PLAIN} | tail -1\n{RSA_SUM}{ECDSA}", 4, 1),
+        (f"for a in md5 rsa2048; do openssl speed -multi 4 $a; done\n{OTHER}{SUM}{SINGLE}", 9, 1),
+        (f"openssl speed rsa2048\n{MULTI_GCM}\nResults:\n{RSA}{GCM}", 4, 2),
+        (f"openssl speed -evp aes-128-gcm\n{MULTI}\n{GCM}{RSA_SUM}", 4, 2),
+        # An earlier command still lacks its result.
+        (f"openssl speed -evp aes-128-gcm\nopenssl speed -multi 4\n{GCM}{RSA_SUM}", 4, 2),
+        # A run prints a row once.
+        (f"{MULTI}\n{SUM}and on a single core:\n{RSA}", 6, 1),
+        (f"{CHILDREN}{SUM}{RSA}", 8, 1),
+        # Nothing names the algorithms, and the tables are not those of one run.
+        (f"{CHILDREN}{GCM}\nsingle:\n{RSA}", 9, 1),
+        (f"openssl speed -multi 4\n{GCM}single:\n{RSA}", 5, 1),
+        (f"{CHILDREN}{SUM}{GCM}", 9, 1),
+    ],
+)
+def test_a_result_that_may_not_be_of_the_multi_above_it_is_refused(text, line, start, capfd):
+    assert convert(text) == 2
+    (error,) = capfd.readouterr().err.splitlines()
+    assert f"board.txt:{line}: expected a result of the run with -multi in line {start}," in error
+    assert not Path("board.yaml").exists()
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"openssl speed -multi 4\n{TABLES.replace(RSA, RSA_SUM)}",
+        f"openssl speed -multi 4 | tee rsa.txt\n{GCM}...\n\n{RSA_SUM}{ECDSA}",
+        f"{CHILDREN}{GCM}{RSA_SUM}{ECDSA}",
+        f"{MULTI_GCM} rsa ecdsa\nAES:\n{GCM}RSA:\n{RSA_SUM}ECDSA:\n{ECDSA}",
+        f"{MULTI} -evp SHA2-256 sha256\ntype 16 bytes\nsha256 10.00k\nsha256 10.00k\n{RSA_SUM}",
+        f"{MULTI} -evp aes128\ntype 16 bytes\naes-128-cbc 10.00k\n{RSA_SUM}",
+        f"{MULTI}\n{RSA_SUM}" + 2 * "rsa2048 0.500000s 0.000500s 0.020000s 2.0 2000.0 50.0\n",
+        f"{MULTI_GCM}\n{MULTI}\n{GCM}{RSA_SUM}",
+        f"{MULTI}; {MULTI_GCM}\n{RSA_SUM}{GCM}",
+        f"{MULTI}\nopenssl speed -multi 2 md5\n{CHILDREN}{SUM}",
+        f"openssl speed rsa2048\nDoing 2048 bits private rsa's for 10s: ^C\n{MULTI}\n{SUM}",
+        f"for i in 1 2; do {MULTI}; done\n{RSA_SUM}{RSA_SUM}",
+        f"openssl speed -multi 4 $ALGORITHMS md5\n{SUM}",
+    ],
+)
+def test_multi_applies_to_all_that_its_run_has_printed(text):
+    timings = speed_output.read(text, "file").timings
+    assert timings[Operation("rsa-oaep-decrypt", 2048)].seconds == {0: pytest.approx(0.005)}
+
+
 def test_the_profile_has_the_measured_times_and_scales_the_others(capfd):
     assert convert(TABLES, encoding="utf-16") == 0
 
@@ -341,8 +401,11 @@ def test_the_printed_command_has_only_what_that_openssl_knows(version, offered, 
         (RSA.replace(".", ","), [], "board.txt:1: expected 4 numbers"),
         (GCM.replace("16 ", "1024 "), [], "board.txt:2: expected different block sizes"),
         (GCM[:-7], [], "board.txt:2: expected a throughput"),
-        ("openssl speed -multi $(nproc)\n" + RSA, [], "board.txt:2: expected the number of"),
-        ("openssl speed -multi-4\n" + RSA, [], "board.txt:2: expected the number of"),
+        ("openssl speed -multi $(nproc)\n" + RSA, [], "board.txt:1: expected the number of"),
+        ("openssl speed -multi-4\n" + RSA, [], "board.txt:1: expected the number of"),
+        (f"\nopenssl speed -multi `nproc`\n{SUM}", [], "board.txt:2: expected the number of"),
+        (f"openssl speed -multi $N\n{SUM}", [], "write the number in, as in '-multi 4'"),
+        (RSA.replace("2048", "7680"), [], "got only rsa 7680 bits;"),
         ("+F2:2:2048:0.000001:2.0", [], "board.txt: operations.rsa-keygen"),
         pytest.param(" " * (5 << 20), [], "board.txt: expected at most 4 MB", id="large"),
         (RSA, ["-o", "board.txt"], "board.txt: expected another file"),

@@ -17,13 +17,14 @@ from iotledger import _core, cli
 long = pytest.mark.long
 ROOT = Path(__file__).resolve().parents[2]
 # Rounded from the figures of a TI AM62L, whose Cortex-A53 has AES instructions.
-AES = """\
+CBC = """\
 $ openssl speed -evp aes-128-cbc
 version: 3.2.3
 CPUINFO: OPENSSL_armcap=0xbd
 type             16 bytes     64 bytes    256 bytes   1024 bytes   8192 bytes  16384 bytes
 AES-128-CBC     100000.00k   300000.00k   610000.00k   830000.00k   940000.00k   950000.00k
 """
+AES = CBC + "$ openssl speed -evp aes-256-gcm\ntype 16384 bytes\nAES-256-GCM 600000.00k\n"
 SHA = "type 16 bytes 1024 bytes\nsha256 50000.00k 600000.00k\n"
 RSA = "rsa 2048 bits 0.026900s 0.000781s 37.2 1281.0\n"
 OUTPUTS = {"cipher": AES, "hash": SHA, "public-key": RSA}
@@ -108,7 +109,7 @@ def test_the_other_families_have_the_costs_of_the_base_profile(measured, capfd):
 
 
 def test_aes_instructions_do_not_make_a_board_faster_at_rsa(capfd):
-    calibrate(AES)
+    calibrate(CBC)
 
     assert re.search("RSA-2048 decryption .* unknown", capfd.readouterr().out)
     # By lelegard/rsabench, a Raspberry Pi 4 takes 9.2 ms.
@@ -119,6 +120,55 @@ def test_aes_instructions_do_not_make_a_board_faster_at_rsa(capfd):
 def test_an_output_with_all_families_has_no_unknown_costs(capfd):
     calibrate(AES + SHA + RSA)
     assert "unknown" not in "".join(capfd.readouterr())
+
+
+@pytest.mark.parametrize(
+    "measured, row, name",
+    [
+        (AES, " 384 bits ecdsa (nistp384) 0.0200s 0.0150s 50.0 66.7", "384 bits ecdsa (nistp384)"),
+        (AES, "dsa 2048 bits 0.009000s 0.008000s 111.1 125.0", "dsa 2048 bits"),
+        (AES, "rsa 7680 bits 1.200000s 0.009000s 0.8 111.0", "rsa 7680 bits"),
+        (AES, "+F4:4:384:50.000000:66.700000", "ecdsa 384 bits"),
+        (RSA, "ChaCha20-Poly1305 6000.00k 18000.00k", "chacha20-poly1305"),
+        (RSA, "+F:3:md5:6000000.00", "md5"),
+    ],
+)
+def test_results_that_leave_their_family_unknown_are_named(measured, row, name, capfd):
+    calibrate(measured + row)
+
+    ignored, unknown = capfd.readouterr().err.splitlines()
+    line = measured.count("\n") + 1
+    assert f"board.txt:{line}: the results for {name} are ignored" in ignored
+    assert "are unknown" in unknown
+
+
+def test_ignored_results_of_a_measured_family_have_no_warning(capfd):
+    calibrate(AES + RSA + "dsa 2048 bits 0.009000s 0.008000s 111.1 125.0")
+    assert "ignored" not in capfd.readouterr().err
+
+
+def test_fast_cbc_encryption_says_nothing_about_the_parallel_modes(capfd):
+    calibrate(CBC)
+
+    printed = capfd.readouterr()
+    assert re.search("AES-128-GCM, 16 KB .* unknown", printed.out)
+    assert "the public-key and hash costs and some cipher costs of this machine" in printed.err
+    assert is_like("raspberry-pi-4", "aes-128-gcm-encrypt", 16_384)
+    assert is_like("raspberry-pi-4", "aes-256-cbc-decrypt", 16_384)
+    assert not is_like("raspberry-pi-4", "aes-256-cbc-encrypt", 16_384)
+
+
+@pytest.mark.parametrize(
+    "text, source",
+    [
+        (AES, "aes-256-gcm-encrypt by the ratio in x86-server"),
+        ("type 1024 bytes\naes-128-cbc 40000.00k", "aes-128-cbc-encrypt by the ratio in raspberry"),
+    ],
+)
+def test_a_parallel_mode_is_scaled_from_another_or_without_aes_instructions(text, source):
+    rows = yaml.safe_load(Path(calibrate(text)).read_text())["operations"]
+    assert source in rows["aes-128-cbc-decrypt"]["source"]
+    assert source in rows["aes-128-gcm-encrypt"]["source"]
 
 
 @pytest.mark.parametrize("base", ["esp32", "nrf9160", "paper-mqtt-testbed"])

@@ -114,9 +114,17 @@ class HostCosts:
         for operation, row in self.rows.items():
             if "base" in row:
                 families.setdefault(row["base"], {})[operation.family.value] = None
+        known = {
+            operation.family.value for operation, row in self.rows.items() if "base" not in row
+        }
         for base, names in families.items():
+            subjects = []
+            if whole := [name for name in names if name not in known]:
+                subjects.append(f"the {listed(whole)} costs")
+            if partial := [name for name in names if name in known]:
+                subjects.append(f"some {listed(partial)} costs")
             yield (
-                f"the {listed(list(names))} costs of this machine are unknown, and were taken from "
+                f"{listed(subjects)} of this machine are unknown, and were taken from "
                 f"{base}; a run that charges them warns"
             )
 

@@ -12,19 +12,21 @@ import html
 import math
 import re
 import statistics
+from collections import Counter
 from dataclasses import dataclass, field
 from enum import IntEnum
 from pathlib import Path
 from typing import Callable
 
 from .._base.refusals import Mismatch
-from .._base.text import shortened
+from .._base.text import listed, shortened
 from .._base.text_encoding import decode
 from .host_costs import TOLERANCE, Operation, list_operations
 
 LARGEST_FILE = 4 << 20  # [B]; a run of all algorithms prints less than 100 KB
 DEFAULT_BLOCKS = [16, 64, 256, 1024, 8192, 16_384]  # [B]; OpenSSL 1.0 lacks the last
 LARGEST_WITHOUT_K = 10_000  # [B/s] in a table
+MOST_UNANSWERED = 100  # commands in a list above their outputs
 RSA_BITS = (512, 1024, 2048, 3072, 4096)  # those of `openssl speed` that a profile can have
 
 # What stands between a shell's redirections looks like a tag, but can have options.
@@ -49,6 +51,19 @@ WRAPPED_MULTI = rf"(?:\n|{CONTINUATION})?".join("multi")  # a terminal breaks a 
 MULTI = rf"(?<![a-z@/]){WRAPPED_MULTI}(?![a-z]|[-_./][a-z])"  # not in multi-core, or in a path
 OPTION = r"(?<![\w-])--?"
 VALUE = r"[ =\\]*[\"'“‘]?([\w-]{0,40})"
+ANY_ROW = r"(?m)^[^\w\n]*(\w[\w ()/-]{0,60}) \d+\.(?:\d\dk|\d{4,6}(s))\b"
+MR_TABLES = {"2": "rsa", "3": "dsa", "4": "ecdsa", "5": "ecdh", "6": "eddsa", "8": "ffdh"}
+# A line that cannot stand between the rows of a run: it has words, but no figure and no heading.
+OTHER_TEXT = (
+    r"(?m)^(?!.*(?:\d\.\d|\+[fh]|/s\b|\bbytes\b))"
+    r"(?=.*\b(?!(?:type|sign|verify|op|processed)\b)[a-z]{2})"
+)
+# The words of a command that select algorithms, as _simplify writes them.
+ALGORITHM = (
+    r"evp|[hc]mac|ghash|rand|whirlpool|(?:kem|signature)algorithms|ecd(?:sa|h)\w*|eddsa"
+    r"|(?:rsa|dsa|ffdh|aes|sha|mdc?|rmd|rc|ed|ecp|x|mlkem|mldsa|camellia)\d\w*"
+    r"|rsa|dsa|ffdh|aes|sha|camellia|(?:des|idea|seed|bf|blowfish|cast)(?:cbc|ede3)?"
+)
 
 # Blogs and word processors replace hyphens, and add characters without a width.
 TYPOGRAPHY = str.maketrans("‐‑‒–—―−﹣－", "-" * 9, "\u00ad\u200b\u200c\u200d\u2060\ufeff")
@@ -82,12 +97,31 @@ class Timing:
 
 
 @dataclass
+class Row:
+    """A result of any algorithm, even of one that no profile has."""
+
+    name: str
+    line: int
+    is_public_key: bool
+
+
+@dataclass
 class SpeedOutput:
     """What a text says about one machine."""
 
     timings: dict[Operation, Timing]
     library: str  # such as "OpenSSL 3.0.19"; empty if it is not stated
     warnings: list[str]
+    ignored: list[Row]  # the results that gave no timing
+
+
+def list_rows(rows: list[Row]) -> str:
+    """Return the names of the first few rows."""
+    most = 4
+    names = list(dict.fromkeys(row.name for row in rows))
+    if len(names) > most:
+        return listed([*names[: most - 1], f"{len(names) - most + 1} more"])
+    return listed(names)
 
 
 def read_file(path: Path) -> SpeedOutput:
@@ -123,11 +157,56 @@ class _Run:
     children: int = 0  # of -multi, as far as the output shows them
     algorithm: str = ""  # the latest that -multi has named; its totals may say only "evp"
     has_results: bool = False
+    has_output: bool = False  # of any kind
+    is_interrupted: bool = False  # whether other text has followed a result
+    selection: str = ""  # its arguments, with the values of a loop and without that of -multi
+    first_child_line: int = 0
+    sums: _Sums | None = None  # from its first result on, if it has several processes
 
     def option(self, name: str) -> str | None:
         """Return the word after an option, or None if the command does not have the option."""
         values = re.findall(rf"{OPTION}{name}(?![a-z]){VALUE}", self.arguments)
         return str(values[-1]) if values else None
+
+
+class _Sums:
+    """Decides which of the rows below a -multi are certainly sums of its processes."""
+
+    def __init__(self, run: _Run, unanswered: list[_Run]):
+        """@param unanswered the commands before and behind the run's own that have no output"""
+        multi = run.option("multi")
+        self._run = run
+        self._words: list[str] = []  # of the commands with this -multi
+        self._rival_words: list[str] = []  # of the others
+        for command in (run, *unanswered):
+            words = [_simplify(word) for word in re.findall(r"[\w$%./-]+", command.selection)]
+            if multi is not None and command.option("multi") == multi:
+                self._words += words
+            elif not run.children and command.line < run.line:
+                self._rival_words += words
+        has_variable = any(word.startswith(("$", "%")) for word in self._words)
+        has_algorithm = any(re.fullmatch(ALGORITHM, word) for word in self._words)
+        self._names_all = has_algorithm and not has_variable
+        self._rows: Counter[str] = Counter()
+        self._has_public_key = False
+
+    def admit(self, row: Row) -> bool:
+        """Count a row, and return whether the run has printed it."""
+        selectors = _name_selectors(row.name)
+        requests = sum(word in selectors for word in self._words)
+        if self._run.children and not self._run.has_results and not requests:
+            self._names_all = False  # the processes are those of another command
+        self._rows[row.name] += 1
+        self._has_public_key |= row.is_public_key
+        if selectors.intersection(self._rival_words) or (self._names_all and not requests):
+            return False
+        if self._run.is_repeated:
+            return bool(requests) or not self._run.is_interrupted
+        tables = 2 if re.fullmatch(r"rsa\d+", row.name) else 1  # as a KEM and as a signature
+        if self._rows[row.name] > tables * max(requests, 1):
+            return False
+        is_in_order = row.is_public_key or not self._has_public_key
+        return bool(requests) or (is_in_order and not self._run.is_interrupted)
 
 
 class _Reader:
@@ -140,6 +219,10 @@ class _Reader:
         self._loose_multis: list[int] = []  # lines with a `multi` that may apply to any result
         self._result_line = 0  # of the latest result
         self._has_doubtful_result = False  # whether such a `multi` could change a result
+        self._unanswered: list[_Run] = []  # the commands without output directly before this one
+        self._loop = (0, "", "")  # the line, variable and values of the latest `for`
+        self._stray_result: Mismatch | None = None  # the first that may not be of its -multi
+        self._rows: list[Row] = []
         self._library = ""
         self._timings: dict[Operation, list[Timing]] = {}
         self._warnings: dict[str, int] = {}  # with the first line that each applies to
@@ -149,6 +232,10 @@ class _Reader:
         readers: dict[str, Callable[..., None]] = {
             rf"{COMMAND}((?:{CONTINUATION}|.){{0,4096}})": self._read_command,
             MULTI: self._read_multi,
+            r"\bfor (\w+) in ([^;\n]{1,1000});": self._read_loop,
+            OTHER_TEXT: self._read_other_text,
+            ANY_ROW: self._read_any_row,
+            r"\+f([2-68]?):\d+:([^:\n]{1,40}):": self._read_any_mr_row,
             r"\d\.(?:\d\dk|\d{4,6}s)\b": self._read_cell,
             r"\bdoing \S+ (?:\S+ ){0,6}for \d|\+dtp?:|built on:": self._begin_run,
             r"\b(openssl|libressl|(?<!\w )version:) (\d\.\d{1,2}\.\d{1,2}[a-z]{0,2})\b"
@@ -187,24 +274,41 @@ class _Reader:
                 line=min(self._loose_multis),
                 is_quoted=False,
             )
+        if self._stray_result:
+            raise self._stray_result
+        used_lines = {timing.line for timings in self._timings.values() for timing in timings}
+        ignored = [row for row in self._rows if row.line not in used_lines]
         if not self._timings:
-            algorithms = "RSA, P-256, X25519, Ed25519, AES-CBC/GCM, SHA-1/256/512 or HMAC-SHA-256"
+            algorithms = (
+                "RSA up to 4096 bits, P-256, X25519, Ed25519, AES-CBC/GCM, SHA-1/256/512 or "
+                "HMAC-SHA-256"
+            )
             expected = f"results of 'openssl speed' for {algorithms}"
             hint = "run 'openssl speed rsa2048 ecdsap256'"
-            raise Mismatch(expected, "none", hint=hint, file=self._file, is_quoted=False)
+            found = f"only {list_rows(ignored)}" if ignored else "none"
+            raise Mismatch(expected, found, hint=hint, file=self._file, is_quoted=False)
         timings = self._choose()
         if agreement := timings.get(Operation("ecdh-p256-derive")):
             timings[
                 Operation("ec-p256-multiply")
             ] = agreement  # the peer's key is checked only once
         warnings = [f"{self._file}:{line}: {text}" for text, line in self._warnings.items()]
-        return SpeedOutput(timings, self._library, warnings)
+        return SpeedOutput(timings, self._library, warnings, ignored)
 
     def _read_command(self, rest: str) -> None:
         rest = re.sub(CONTINUATION, " ", rest)
         commands = re.split(COMMAND, rest)
         runs = [_Run(re.split(r";|&&| #", command)[0], self._line) for command in commands]
         runs[-1].is_repeated = len(runs) == 1 and bool(re.search(r"; ?done\b", rest))
+        loop_line, variable, values = self._loop
+        for run in runs:
+            run.selection = re.sub(rf"{OPTION}multi[ =]*\S*", "", run.arguments)
+            if loop_line == self._line:
+                run.selection = re.sub(rf"\$\{{?{variable}\b", lambda _: values, run.selection)
+        if self._run.has_output or self._run.has_results:
+            self._unanswered = []
+        else:
+            self._unanswered = [*self._unanswered[-MOST_UNANSWERED:], self._run, *self._next_runs]
         self._end_command(runs[0])
         self._run, *self._next_runs = runs
         self._options_ahead = sum(len(re.findall(OPTION + MULTI, run.arguments)) for run in runs)
@@ -221,6 +325,19 @@ class _Reader:
         else:
             self._loose_multis.append(self._line)
 
+    def _read_loop(self, variable: str, values: str) -> None:
+        self._loop = (self._line, variable, values)
+
+    def _read_other_text(self) -> None:
+        self._run.is_interrupted = self._run.has_results
+
+    def _read_any_row(self, name: str, has_seconds: str) -> None:
+        self._rows.append(Row(name, self._line, bool(has_seconds)))
+
+    def _read_any_mr_row(self, table: str, name_or_bits: str) -> None:
+        name = f"{MR_TABLES[table]} {name_or_bits} bits" if table else name_or_bits
+        self._rows.append(Row(name, self._line, bool(table)))
+
     def _read_cell(self) -> None:
         """Handle a result of any algorithm, even of one that no profile has."""
         self._run.has_results = True
@@ -230,15 +347,18 @@ class _Reader:
         """Handle text that precedes a run's results."""
         ended = self._run
         if ended.has_results:
+            self._unanswered = []
             if self._next_runs:
                 self._run = self._next_runs.pop(0)
             elif ended.is_repeated:
                 self._run = _Run(ended.arguments, ended.line, is_repeated=True)
+                self._run.selection = ended.selection
             else:
                 self._run = _Run()
                 # The command may have run again, unless it shows its processes each time.
                 if ended.option("multi") is not None and not ended.children:
                     self._run.follows_multi = ended.line
+        self._run.has_output = True
 
     def _read_version(self, product: str, version: str) -> None:
         self._begin_run()
@@ -247,6 +367,7 @@ class _Reader:
     def _read_child(self, number: str) -> None:
         self._begin_run()
         self._run.children = max(self._run.children, int(number) + 1)
+        self._run.first_child_line = self._run.first_child_line or self._line
         # This output explains the word since the latest result.
         while self._loose_multis and self._loose_multis[-1] > self._result_line:
             self._loose_multis.pop()
@@ -304,7 +425,7 @@ class _Reader:
         columns = _name_columns(classic or named, max(row.count("s"), len(cells) // 2))
         if len(cells) < 2 * len(columns):
             raise self._refuse(f"{2 * len(columns)} numbers in the row", classic + named + row)
-        processes, rank = self._begin_result(is_of_child=False)
+        processes, rank = self._begin_result(classic or named, is_public_key=True)
         times = [self._combine(*pair) for pair in zip(cells[: len(columns)], cells[len(columns) :])]
         if named.startswith("rsa"):  # the tables of KEMs and signatures differ in their order
             times[1:] = sorted(times[1:])
@@ -322,7 +443,7 @@ class _Reader:
             raise self._refuse(f"{len(columns)} rates", f"+F{kind}{fields}")
         # OpenSSL 1.0 prints times. No verification or key agreement takes a second.
         are_times = 0 < values[0 if table == "5" else 1] < 1
-        processes, rank = self._begin_result(bool(of_child))
+        processes, rank = self._begin_result(name, is_public_key=True, is_of_child=bool(of_child))
         for operation, value in zip(columns, values):
             time = value if are_times else _invert(value)
             self._add(operation, {0: time * processes}, rank)
@@ -343,15 +464,25 @@ class _Reader:
             raise self._refuse(f"a rate that matches the time {time}s", rate)
         return seconds if time_error < rate_error else inverse
 
-    def _begin_result(self, is_of_child: bool) -> tuple[int, Rank]:
+    def _begin_result(
+        self, name: str, is_public_key: bool, is_of_child: bool = False
+    ) -> tuple[int, Rank]:
         """Return the number of processes whose sum a result is, and its rank."""
         if is_of_child:
             return 1, Rank.PROCESS
-        self._read_cell()
         multi = self._run.option("multi")
         processes = max(self._run.children, int(multi) if multi and multi.isdecimal() else 0)
         if multi is not None and not processes:
-            raise self._refuse("the number of processes after -multi", self._run.arguments)
+            raise Mismatch(
+                "the number of processes after -multi",
+                shortened(self._run.arguments.strip(), 60),
+                hint="write the number in, as in '-multi 4'",
+                file=self._file,
+                line=self._run.line,
+            )
+        if processes:
+            self._check_sum(Row(name, self._line, is_public_key))
+        self._read_cell()
         if processes:
             if not self._run.children and self._loose_multis:
                 self._has_doubtful_result |= self._loose_multis[-1] > self._run.line
@@ -360,6 +491,21 @@ class _Reader:
         if self._run.follows_multi:
             self._loose_multis.append(self._run.follows_multi)
         return 1, Rank.RESULT
+
+    def _check_sum(self, row: Row) -> None:
+        run = self._run
+        run.sums = run.sums or _Sums(run, [*self._unanswered, *self._next_runs])
+        if run.sums.admit(row) or self._stray_result:
+            return
+        start = run.first_child_line if run.option("multi") is None else run.line
+        self._stray_result = Mismatch(
+            f"a result of the run with -multi in line {start}",
+            f"one for {row.name} that may be of another run",
+            hint="write its own command directly above each output",
+            file=self._file,
+            line=row.line,
+            is_quoted=False,
+        )
 
     def _name_bulk(self, name: str) -> Operation | None:
         chosen = self._run.option("evp")
@@ -389,7 +535,7 @@ class _Reader:
             raise Mismatch(
                 expected, str(len(rates)), file=self._file, line=self._line, is_quoted=False
             )
-        processes, rank = self._begin_result(is_of_child)
+        processes, rank = self._begin_result(name, is_public_key=False, is_of_child=is_of_child)
         seconds = {block: processes * block * _invert(rate) for block, rate in zip(blocks, rates)}
         self._add(self._name_bulk(name), seconds, Rank.WITHOUT_EVP if " " in name else rank)
 
@@ -436,6 +582,34 @@ class _Reader:
 
 def _invert(rate: float) -> float:
     return 1 / rate if rate else math.inf
+
+
+def _simplify(word: str) -> str:
+    """Return one spelling for the names of an algorithm, such as sha256 for sha2-256."""
+    return re.sub(r"^id-|(?<=^sha)2-|[ -]|\.$", "", word)
+
+
+def _name_selectors(row: str) -> set[str]:
+    """Return the words of a command, as _simplify writes them, that make it print a row."""
+    name = _simplify(row)
+    if name.startswith("hmac"):
+        return {"hmac"}
+    if name.startswith("sha"):
+        return {name, "sha"}
+    if name.startswith("aes"):
+        return {name, name.removesuffix("cbc"), "aes"} if name.endswith("cbc") else {name}
+    if name.startswith("ecdsa"):
+        return {"ecdsap256", "ecdsa"}
+    if name.startswith("ecdh"):
+        return {"ecdhx25519" if "x25519" in name else "ecdhp256", "ecdh"}
+    if name.startswith("eddsa"):
+        return {"ed25519", "eddsa"}
+    selectors = {re.sub("bits?$", "", name)}
+    if name.startswith("rsa"):
+        selectors.add("rsa")
+    if re.fullmatch(NAMED, row):
+        selectors |= {"kemalgorithms", "signaturealgorithms"}
+    return selectors
 
 
 def _name_columns(row: str, count: int) -> list[Operation | None]:

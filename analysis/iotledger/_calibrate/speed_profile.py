@@ -15,13 +15,13 @@ import re
 import shlex
 from fnmatch import fnmatchcase
 from pathlib import Path
-from typing import Any, Iterable
+from typing import Any, Iterable, Iterator
 
 import yaml
 
 from .._base.places import PROFILES
 from .host_costs import FIELD_BYTES, NOT_MEASURED, RECORD_BYTES, Family, HostCosts, Operation
-from .speed_output import Rank, SpeedOutput
+from .speed_output import Rank, SpeedOutput, list_rows
 
 # For an operation that was not measured: the most similar ones of its family, best first.
 RELATIVES: dict[str, list[str]] = {
@@ -41,6 +41,7 @@ RELATIVES: dict[str, list[str]] = {
     "*": [],
 }
 LAST_RELATIVES = ["rsa-oaep-decrypt", "ecdsa-p256-verify", "*-derive", "*"]
+SERIAL_MODE = "aes-*-cbc-encrypt"  # each block waits for the one before it
 LARGE_BYTES = 1_000_000  # so many that a time in whole nanoseconds gives the cost per byte
 RANDOM_SEARCHES = re.compile(r"rsa-keygen|ml-dsa-\d+-sign")  # the others take constant time
 
@@ -97,6 +98,38 @@ class SpeedProfile:
         loop = f"for a in {' '.join(words)}; do openssl speed{seconds} $a; done"
         return f"sh -xc '{loop}' >> {shlex.quote(str(file))} 2>&1"
 
+    def describe_ignored(self, file: Path) -> Iterator[str]:
+        """Yield a sentence about the ignored results of each table that leaves costs unknown."""
+        unknown = {
+            operation.family
+            for operation in self._server.rows
+            if not _find_relative(operation, self._list_usable(operation))
+        }
+        tables = {True: {Family.PUBLIC_KEY}, False: {Family.CIPHER, Family.HASH}}
+        for is_public_key, families in tables.items():
+            rows = [row for row in self._output.ignored if row.is_public_key == is_public_key]
+            if rows and families & unknown:
+                yield (
+                    f"{file}:{rows[0].line}: the results for {list_rows(rows)} are ignored; "
+                    "costs are scaled only from measured operations that a profile has"
+                )
+
+    def _list_usable(self, operation: Operation) -> list[Operation]:
+        """Return the measured operations, without those whose ratio to this one is unknown.
+
+        The server's AES instructions work on several blocks at once, except in SERIAL_MODE. The
+        time of that mode does not show whether another processor gains as much.
+        """
+        measured = list(self._output.timings)
+        if operation.family is not Family.CIPHER or fnmatchcase(operation.name, SERIAL_MODE):
+            return measured
+        return [
+            other
+            for other in measured
+            if not fnmatchcase(other.name, SERIAL_MODE)
+            or self._scale(operation, other)[1] != self._server.path.stem
+        ]
+
     def _row(self, operation: Operation) -> dict[str, Any]:
         """Return an operation's row, which is empty if not even the base profile has its cost."""
         timing = self._output.timings.get(operation)
@@ -107,7 +140,7 @@ class SpeedProfile:
             if has_bytes and len(seconds) == 1:
                 seconds, _ = self._scale(operation, operation)
                 origin["estimated"] = "intercept"
-        elif relative := _find_relative(operation, self._output.timings):
+        elif relative := _find_relative(operation, self._list_usable(operation)):
             seconds, reference = self._scale(operation, relative)
             source = f"scaled from {relative} by the ratio in {reference}"
             origin = {"source": source, "estimated": True}

@@ -74,6 +74,7 @@ def convert(file: Path, output: Path, base: str) -> None:
     except OSError as error:
         raise unwritable(error, output) from None
     warn(speed.warnings)
+    warn(profile.describe_ignored(file))
     describe(output, profile.command_for_rest(file if file.is_file() else Path("speed.txt")))
 
 
