@@ -4,6 +4,7 @@
 """The default broker keeps its in-flight limit and its queue limit, and the answer says so."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from iotledger import sweeps
 WINDOW = 20  # mosquitto's max_inflight_messages
 QUEUE = 1000  # and max_queued_messages
 OPEN = "listener 1883\nallow_anonymous true\n"
+AWS = {"mqtt.rateLimit.profile": "aws-iot-core", "mqtt.rateLimit.publishes": 1000}
 DISTANT_SUBSCRIBER = """
 require: p99 latency < 250ms and loss < 0.1%
 network: { fidelity: message, links: [{ nodes: subscriber*, delay: 15ms }] }
@@ -32,6 +34,11 @@ BURST = """
 network: { fidelity: message, links: [{ nodes: subscriber1, delay: 50ms }] }
 mqtt: { qos: 1 }
 traffic: { duration: 1s, publishers: { count: 30, interval: 100ms } }
+"""
+FAST_PUBLISHER = """
+network: { fidelity: message, link: { delay: 30ms }, links: [{ nodes: subscriber1, delay: 0s }] }
+mqtt: { qos: 1, protocolVersion: 5 }
+traffic: { duration: 1s, publishers: { count: 1, interval: 2ms }, subscribers: { qos: 0 } }
 """
 
 
@@ -106,10 +113,83 @@ def test_a_release_whose_window_was_never_full_is_not_named(settings: dict[str, 
     assert not result.events["event"].str.startswith("window-").any()
 
 
-def test_a_limit_of_the_bytes_in_flight_is_named() -> None:
-    result = run(BURST, {"mqtt.maxInflightMessages": 100, "mqtt.maxInflightBytes": "1B"})
+def name_limits(result: il.Result) -> set[str]:
+    """Return the keys of the section `mqtt` that the trust statement names, without the release."""
+    return set(re.findall(r"mqtt\.([\w.\[\]]*\w)", result.answer.trust.text)) - {"mosquitto"}
 
-    assert "mqtt.maxInflightBytes" in result.answer.trust.text
+
+@pytest.mark.parametrize(
+    "messages, keys",
+    [(100, {"maxInflightMessages", "maxInflightBytes"}), (0, {"maxInflightBytes"})],
+)
+def test_a_limit_of_the_bytes_in_flight_is_named(messages: int, keys: set[str]) -> None:
+    result = run(BURST, {"mqtt.maxInflightMessages": messages, "mqtt.maxInflightBytes": "1B"})
+
+    assert name_limits(result) == keys
+
+
+@pytest.mark.parametrize(
+    "settings, key",
+    [
+        ({"mqtt.bridge.receiveMaximum": 5}, "bridge.receiveMaximum"),
+        ({"mqtt.bridges": [{"receiveMaximum": 5}]}, "bridges[0].receiveMaximum"),
+        ({"mqtt.maxInflightMessages": 5}, "maxInflightMessages"),
+        ({"mqtt.configuredBrokers": ["broker1"]}, "configuredBrokers"),
+    ],
+    ids=str,
+)
+def test_the_limit_of_an_importing_bridge_is_named(settings: dict[str, object], key: str) -> None:
+    bridged = {
+        "mqtt.bridgedBrokers": 1,
+        "mqtt.bridge.topics": ["# in 1"],
+        "mqtt.maxInflightMessages": 100,
+        "traffic.publishers.broker": "broker",
+        "traffic.subscribers": {"broker": "broker1", "qos": 0},
+        "network.links": [{"nodes": "broker1", "delay": "50ms"}],
+    }
+
+    assert name_limits(run(BURST, {**bridged, **settings})) == {key}
+
+
+@pytest.mark.parametrize(
+    "settings, keys",
+    [
+        ({"mqtt.maxInflightMessages": 2}, {"maxInflightMessages"}),
+        ({}, {"maxInflightMessages", "sendMaximum"}),
+        ({"mqtt.sendMaximum": 2}, set()),
+        ({"mqtt.maxInflightMessages": 2, "mqtt.protocolVersion": 4}, set()),
+        ({"mqtt.rateLimit.inFlight": 2}, set()),
+        ({**AWS, "mqtt.sendMaximum": 1000, "network.link.delay": "200ms"}, set()),
+    ],
+    ids=str,
+)
+def test_a_receive_maximum_that_holds_a_publisher_back_is_named(
+    settings: dict[str, object], keys: set[str]
+) -> None:
+    result = run(FAST_PUBLISHER, settings)
+
+    assert "window" in set(result.waits["kind"])
+    assert name_limits(result) == keys
+    assert ("mosquitto 2.0.22 held messages back" in result.answer.trust.text) == bool(keys)
+
+
+def test_a_sweep_says_of_each_release_what_its_window_did() -> None:
+    releases = ["2.0.11", "2.0.12", "2.0.13", "2.0.18"]
+
+    text = il.sweep(il.Scenario.parse(BURST), {"mqtt.mosquitto": releases}).answer.trust.text
+
+    exceeded, _, held = text.partition(". ")
+    assert "exceeded" in exceeded and "2.0.11 and 2.0.12" in exceeded
+    assert "held messages back" in held and "2.0.13 and 2.0.18" in held
+    assert "rests on" not in text
+
+
+def test_a_sweep_of_all_releases_has_room_for_both_statements() -> None:
+    releases = [f"2.0.{number}" for number in range(11, 23)]
+
+    text = il.sweep(il.Scenario.parse(BURST), {"mqtt.mosquitto": releases}).answer.trust.text
+
+    assert "exceeded" in text and "held messages back" in text
 
 
 def test_the_full_window_of_a_bridge_is_named() -> None:

@@ -13,7 +13,8 @@ from .._base.definitions import BATTERY
 from .._base.text import human, listed, noun, shortened, wrapped
 from . import ranges
 from .ranges import OPERATIONS, Departure
-from .shares import ENERGY, Focus, Shares, Window
+from .shares import ENERGY, Focus, Shares
+from .windows import Window
 
 NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
@@ -97,22 +98,26 @@ def of_delay(key: str, seconds: float) -> Remark:
     )
 
 
-def of_window(window: Window) -> Remark:
-    """Return the remark about a broker that has reached its in-flight limit."""
-    release, key = window.release, "mqtt.maxInflightMessages"
+def of_windows(windows: Sequence[Window]) -> list[Remark]:
+    """Return a remark about each in-flight limit that was reached."""
+    return [_of_window(window, is_alone=len(windows) == 1) for window in windows]
+
+
+def _of_window(window: Window, is_alone: bool) -> Remark:
+    releases, key = listed(window.releases), listed(window.keys, "or")
     if window.is_exceeded:
-        versions = [
-            f"This rests on mosquitto {release}, which exceeded {key}; see mqtt.mosquitto.",
-            f"{key} was exceeded (mqtt.mosquitto: {release}).",
-        ]
+        versions = [f"mosquitto {releases} exceeded {key}; see mqtt.mosquitto."]
+        if is_alone:
+            versions = [
+                f"This rests on mosquitto {releases}, which exceeded {key}; see mqtt.mosquitto."
+            ]
+        brief = f"{key} was exceeded"
     else:
-        if window.limits_bytes:
-            key += " or mqtt.maxInflightBytes"
-        versions = [
-            f"The in-flight limit of mosquitto {release} held messages back; see {key} and "
-            "mqtt.mosquitto.",
-            f"{key} held messages back (mqtt.mosquitto: {release}).",
-        ]
+        keys = listed([*window.keys, "mqtt.mosquitto"])
+        versions = [f"The in-flight limit of mosquitto {releases} held messages back; see {keys}."]
+        brief = f"{key} held messages back"
+    for most in (len(window.releases), 1):
+        versions.append(f"{brief} (mqtt.mosquitto: {_some(window.releases, most)}).")
     return Remark(WINDOW, float(window.is_exceeded), versions)
 
 

@@ -46,7 +46,6 @@ WITHOUT_LEDGER = (
     "decryption",
     "gateway",
 )
-WINDOW_FULL, WINDOW_EXCEEDED = "window-full", "window-exceeded"  # events of a broker
 LEDGER_TABLES = ("transactions", "anchors", "requests", "streams")
 PLATFORM_TABLES = ("requests", "streams")
 
@@ -71,15 +70,6 @@ class Focus:
     judge: Callable[[float], bool] | None = None
     is_measured: bool = False  # whether the real value is known, so that it needs no range
     may_grow: bool = False  # in a longer run, so that it has no range
-
-
-@dataclass(frozen=True)
-class Window:
-    """A broker's in-flight limit that has held messages back."""
-
-    release: str  # of mosquitto
-    is_exceeded: bool
-    limits_bytes: bool  # in addition to the number of messages
 
 
 class Shares:
@@ -155,22 +145,9 @@ class Shares:
         return max(found, key=lambda assumed: assumed[1]) if found else None
 
     @property
-    def window(self) -> Window | None:
-        """The in-flight limit that a broker has reached.
-
-        There is none if the figure's operations pass no broker.
-        """
-        events = self._at_point(self._tables.events)["event"]
-        if not (events == WINDOW_FULL).any() or not self._is_on_path(Use(BROKER, "", "", None)):
-            return None
-        mqtt = self._tables.scenario(self.focus.point).get("mqtt", {})
-        if "mosquitto" not in mqtt:
-            return None
-        return Window(
-            release=mqtt["mosquitto"],
-            is_exceeded=bool((events == WINDOW_EXCEEDED).any()),
-            limits_bytes=mqtt.get("maxInflightBytes", "0B") != "0B",
-        )
+    def passes_broker(self) -> bool:
+        """Whether the figure's operations pass a broker, or are not known."""
+        return self._is_on_path(Use(BROKER, "", "", None))
 
     @cached_property
     def operations(self) -> dict[str, float]:

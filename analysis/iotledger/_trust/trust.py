@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
 from .._base.text import listed
 from .._figures.report_page import Table
-from . import costs, remarks
+from . import costs, remarks, windows
 from .costs import Use
 from .ranges import Departure
 from .remarks import NOTABLE, Cost, Remark, capital, percent, ratios_of, scope_of
@@ -140,11 +140,16 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
     if not rows:
         return Trust()
     found = {cost.title: remarks.of_unknown(cost) for _, cost in rows if cost.unknown}
+    points: set[int] = set()  # whose in-flight limits bear on a figure
     for focus in foci:
-        for title, remark in _remarks(rows, Shares(tables, focus)):
+        shares = Shares(tables, focus)
+        if shares.passes_broker:
+            points.update([focus.point] if focus.is_measured else tables.runs)
+        for title, remark in _remarks(rows, shares):
             if title not in found or remark.rank > found[title].rank:
                 found[title] = remark
-    text = remarks.write(list(found.values()))
+    reached = windows.find(tables, sorted(points))
+    text = remarks.write([*found.values(), *remarks.of_windows(reached)])
     return Trust(text, [cost for _, cost in rows], text, _table(rows, len(tables.points)))
 
 
@@ -160,8 +165,6 @@ def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tupl
     """Yield the name of each assumption that makes up a real share of a figure, with its remark."""
     if delay := shares.assumed_delay:
         yield "delay", remarks.of_delay(*delay)
-    if window := shares.window:
-        yield f"window of {window.release}", remarks.of_window(window)
     has_saturated = False  # then the profile of its host needs no remark without a caveat
     for row, cost in rows:
         uses = [use for point, use in row.uses if point == shares.focus.point]
