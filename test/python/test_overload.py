@@ -114,6 +114,13 @@ def test_a_full_queue_sheds_what_exceeds_the_capacity(rate, share):
     assert float(found.reason.split()[-2]) == pytest.approx(100 * share, abs=1.5)
 
 
+@pytest.mark.parametrize("queue", [100, 110])
+def test_the_share_that_is_shed_leaves_out_the_time_in_which_the_queue_fills(queue):
+    found = overload_of({**window(40, queue), "traffic.duration": "10s"})
+
+    assert float(found.reason.split()[-2]) == pytest.approx(50, abs=1.5)
+
+
 def test_a_short_queue_that_overflows_by_chance_is_no_overload():
     scenario = {**window(14, queue=2, arrivals="poisson"), "traffic.duration": "100s"}
 

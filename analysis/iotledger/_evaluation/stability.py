@@ -317,7 +317,17 @@ def shedding_of(tables: Tables, flow: Flow, point: int) -> float:
         is_full = last_latencies.min() > floor or drops.low > CHANCE_LOSS
     else:  # the wait has outgrown the timeout, or the rest of the run
         is_full = is_answered.any() or is_busy(tables, point)
-    return float((shedding.is_dropped | shedding.is_timed_out).mean()) if is_full else 0.0
+    return _share_since_first_shed(shedding) if is_full else 0.0
+
+
+def _share_since_first_shed(operations: Operations) -> float:
+    """Return the share that is shed, without the time in which each run's queue still filled."""
+    is_shed = operations.is_dropped | operations.is_timed_out
+    count = 0
+    for in_run in places(operations.runs).values():
+        begins = operations.begins[in_run]
+        count += int((begins >= begins[is_shed[in_run]].min(initial=math.inf)).sum())
+    return int(is_shed.sum()) / count
 
 
 def _number_batches(operations: Operations, parts: list[Batches]) -> NDArray[np.int64]:
