@@ -206,6 +206,36 @@ def test_the_full_window_of_a_bridge_is_named() -> None:
     assert "2.0.22" in result.answer.trust.text
 
 
+def test_lost_retained_messages_are_neither_excluded_nor_blamed_on_their_sender() -> None:
+    async def store(node: il.Node) -> None:
+        for number in range(300):
+            node.publish(f"item/{number}", size=10_000, qos=0, retain=True)
+            await node.sleep("1ms")
+
+    async def viewer(node: il.Node) -> None:
+        await node.sleep(5)
+        node.subscribe("item/#", qos=0)
+        while await node.receive(5):
+            pass
+
+    Path("mosquitto.conf").write_text(OPEN + "max_queued_messages 20\n")
+    programs = {"store": {"program": store}, "viewer": {"program": viewer}}
+
+    result = il.run(
+        {
+            "require": "loss = 0",
+            "network": {"fidelity": "message", "links": [{"nodes": "viewer", "rate": "10Mbps"}]},
+            "mqtt": {"config": "mosquitto.conf"},
+            "devices": {"duration": "1min", **programs},
+        }
+    )
+
+    text = " ".join(str(result.answer).split())
+    assert set(result.answer.passed.values()) == {False}
+    assert "The loss counts such a message only if it is retained" in text
+    assert "loss excludes" not in text and "may have stopped" not in text
+
+
 def count_retained(settings: dict[str, object]) -> int:
     """Return how many of 3,000 retained messages of 10 KB reach a slow subscriber at QoS 0."""
     received = []

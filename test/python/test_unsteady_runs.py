@@ -172,9 +172,10 @@ def test_senders_that_wait_for_a_dead_broker_do_not_show_a_small_loss():
     healthy = devices(2, **{"devices.duration": "120s"})
     a, b = il.run(healthy), il.run({**healthy, "faults": [crash], "require": "loss < 5%"})
 
+    note = "did not succeed, and nothing was sent after 7"
     assert "unreliable: nothing was sent after 7" in b.answer.sentences[0]
-    assert any("stopped after a failure" in warning for warning in b.answer.warnings)
-    assert "stopped after a failure" in " ".join(il.compare(a, b).answer().sentences)
+    assert any(note in warning for warning in b.answer.warnings)
+    assert note in " ".join(il.compare(a, b).answer().sentences)
 
 
 def test_the_verdict_names_its_unreliable_point_and_the_cause_of_its_failing_one(tmp_path):

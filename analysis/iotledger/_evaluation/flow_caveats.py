@@ -46,7 +46,10 @@ def of_overload(
     silence = _tell_silence(tables, flow, point)
     # A program that awaits a failed operation sends nothing more, so that nothing more can fail.
     if silence and not operations.is_good[operations.begins.argmax()]:
-        advice = f"The senders of {flow.spoken} may have stopped after a failure: {silence}"
+        advice = (
+            f"The last of the {flow.activity.nouns} of {flow.spoken} did not succeed, and "
+            f"{silence}, so the figures do not cover the time after that"
+        )
         yield Caveat(silence, low, high, advice)
     yield from _of_burst_allowance(tables, flow, point, low, high)
 

@@ -208,7 +208,8 @@ def _unsubscribed(tables: Tables) -> Iterator[str]:
                 yield (
                     f"{missed:,} {noun(missed, 'messages')} from group {group} reached the broker "
                     f"while nobody had subscribed to the topic{tables.tell_place(at_point)}. The "
-                    f"loss excludes such messages. devices.{group}.startDelay lets other programs "
+                    "loss counts such a message only if it is retained and a later subscription "
+                    f"matches it. For the others, devices.{group}.startDelay lets programs "
                     "subscribe first."
                 )
                 break
