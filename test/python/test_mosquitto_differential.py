@@ -139,6 +139,18 @@ def test_a_known_difference_has_its_own_verdict(monkeypatch: pytest.MonkeyPatch)
     assert judge(replace(QUEUE, seed=2), RealRun(QUEUE_OUTCOME), {}).verdict is Verdict.DIFFERS
 
 
+def test_a_size_limit_at_both_ends_of_a_bridge_excuses_no_difference() -> None:
+    case = replace(
+        QUEUE,
+        shared=True,
+        options=("message_size_limit 40",),
+        bridges=("connection first", "bridge_protocol_version mqttv50"),
+        release="2.0.20",
+    )
+
+    assert judge(case, RealRun(QUEUE_OUTCOME), {}).verdict is Verdict.DIFFERS
+
+
 def test_the_manual_explains_each_known_difference() -> None:
     scope = " ".join((ROOT / "doc" / "scope.rst").read_text(encoding="utf-8").split())
 

@@ -20,15 +20,7 @@ class KnownDifference:
     applies: Callable[[Case, Outcome, Outcome], bool]  # to the real and the simulated outcome
 
 
-def _refuses_size_to_bridge(case: Case, real: Outcome, simulated: Outcome) -> bool:
-    is_limited = case.shared and bool(case.values("message_size_limit"))
-    is_v5 = "mqttv50" in case.values("bridge_protocol_version")
-    return is_limited and is_v5 and case.release != "2.0.11"
-
-
-KNOWN_DIFFERENCES = [
-    KnownDifference("a real MQTT 5 bridge disconnects when it gets 0x95", _refuses_size_to_bridge)
-]
+KNOWN_DIFFERENCES: list[KnownDifference] = []
 
 
 def explain(case: Case, real: Outcome, simulated: Outcome) -> str | None:
