@@ -44,6 +44,7 @@ MTU = 1500  # [B]
 CLIENT, SERVER, PORT = "10.92.0.1", "10.92.0.2", 18830
 GREETING = 20  # [B] that each end sends first, as with MQTT's CONNECT and CONNACK
 CLONE_NEWNET = 0x40000000  # sched.h
+TCP_CONGESTION = 13  # linux/tcp.h
 TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x400454CA, 0x0001, 0x1000  # linux/if_tun.h
 WAKE_UP = 150e-6  # [s] a wait that is shorter is spent polling
 
@@ -129,7 +130,7 @@ def make_machine(address: str, own_rate: int | None) -> tuple[int, socket.socket
         subprocess.run(command.split(), check=True)
     end = socket.socket()
     end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-    end.setsockopt(socket.IPPROTO_TCP, socket.TCP_CONGESTION, b"cubic")
+    end.setsockopt(socket.IPPROTO_TCP, TCP_CONGESTION, b"cubic")
     end.setblocking(False)
     return device, end
 
