@@ -243,6 +243,7 @@ def test_a_few_dropped_packets_are_no_bottleneck(rate, count, timeout, keys):
     scenario = ledger(rate, {"txNumber": count}, **{"fabric.BatchTimeout": timeout}, **keys)
     scenario["fabric.BatchSize.PreferredMaxBytes"] = "4MB"
     scenario["crypto.execution"] = "modelled"
+    scenario["network.link.queue"] = 60
 
     plain = il.run(scenario)
     failing = il.run({**scenario, "require": "mean latency < 100ms"}, advice=True)

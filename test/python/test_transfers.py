@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Messages over links without loss: against a real Linux, and one fidelity against the other."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger.reproduce import generated, transfers
 
 RECORDED = transfers.read_recorded()
