@@ -47,7 +47,7 @@ def test_the_note_on_a_slow_start_covers_both_sizes():
             "payload": "1KB",
             "pairs": [[1, 2]],
             "rate": 10,
-            "duration": "5s",
+            "duration": "2.5s",
         },
     }
 
@@ -55,7 +55,7 @@ def test_the_note_on_a_slow_start_covers_both_sizes():
 
     rows = result.operations.query("operation == 'pubcheck'").sort_values("start_s")
     place = rows.groupby(["point", "run"]).cumcount()
-    middles = 1000 * rows[place.between(10, 39)].groupby("point")["latency_s"].mean()
+    middles = 1000 * rows[place.between(5, 19)].groupby("point")["latency_s"].mean()
     (note,) = result.answer.warnings
     assert note.startswith("At every point: The runs are too short")
     assert f"{middles[1]:.1f} ms and {middles[2]:.1f} ms, respectively" in note

@@ -38,7 +38,8 @@ SMALL = {"keyVerification": {"keyVerification.devices": 10, "keyVerification.rou
                              "keyVerification.payload": "100KB"},
          "fabric": {"workload.maxTxNumber": 100, "workload.maxTxDuration": "10s"},
          "platform": {"platform.duration": "20s"}}
-OWN_SMALL = {"bft-cost": {"fabric.OrdererType": "BFT", "network.trunk.delay": "25ms"},
+OWN_SMALL = {"authentication-schemes": {"authentication.duration": "60s"},
+             "bft-cost": {"fabric.OrdererType": "BFT", "network.trunk.delay": "25ms"},
              "bft-faults": {"fabric.OrdererType": "BFT"},
              "broker-restart": {"traffic.publishers.count": 200},
              "cold-chain": {f"devices.{group}.count": 20 for group in ("de", "fr", "pl")},
