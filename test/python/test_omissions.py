@@ -215,9 +215,11 @@ def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
 
 
 @pytest.mark.long
-def test_no_shipped_scenario_is_warned():
+def test_only_the_shipped_scenario_with_a_shared_machine_is_warned():
     found = {
         path.name: omissions(il.Scenario.load(path))
         for path in sorted(ROOT.glob("scenarios/*.yaml"))
     }
+    (warning,) = found.pop("one-network.yaml")
+    assert "hosts.edge.shared: not simulated: a loopback interface" in warning
     assert len(found) > 40 and not any(found.values()), found

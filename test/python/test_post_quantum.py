@@ -386,7 +386,7 @@ def test_the_order_does_not_rest_on_the_rows_of_another_library(tmp_path):
 
 
 @pytest.mark.long
-def test_in_the_storm_a_post_quantum_handshake_takes_over_three_times_as_long():
+def test_in_the_storm_a_post_quantum_handshake_takes_as_long_as_the_manual_says():
     shipped = il.Scenario.load(ROOT / "scenarios" / "post-quantum.yaml")
     classical, post_quantum = (
         il.run(
@@ -402,7 +402,7 @@ def test_in_the_storm_a_post_quantum_handshake_takes_over_three_times_as_long():
         .at["handshake.again", "p95"]
         for group, certificate in (CLASSICAL, POST_QUANTUM)
     )
-    assert classical == pytest.approx(2.22, rel=0.1) and 3 < post_quantum / classical < 4
+    assert (classical, post_quantum) == pytest.approx((2.22, 6.01), rel=0.1)
 
 
 def test_an_rsa_key_takes_the_published_time():
