@@ -19,6 +19,10 @@ namespace iotledger
 void
 RoundTripEstimate::Add(int64_t at, int64_t roundTrip, int64_t leastMargin)
 {
+    if (roundTrip < 0) // a later segment's acknowledgment came before the retransmission
+    {
+        return;
+    }
     if (m_margin == 0)
     {
         m_smoothed = roundTrip;
