@@ -274,7 +274,7 @@ def test_a_point_with_a_wide_interval_does_not_hide_the_best(quick):
     control = {"type": "poisson", "opts": {"tps": 120}}
     write = {"label": "write", "operation": "CreateAsset", "txDuration": 8, "rateControl": control}
     asked = {
-        "require": "p95 latency < 500ms",
+        "require": "p95 latency < 600ms",
         "network.fidelity": "message",
         "fabric": {"organizations": 2, "orderers": 3, "BatchTimeout": "250ms"},
         "hosts.peer.cores": 2,
