@@ -161,7 +161,6 @@ def test_the_limit_of_an_importing_bridge_is_named(settings: dict[str, object], 
         ({"mqtt.rateLimit.inFlight": 2}, set()),
         ({**AWS, "mqtt.sendMaximum": 1000, "network.link.delay": "200ms"}, set()),
     ],
-    ids=str,
 )
 def test_a_receive_maximum_that_holds_a_publisher_back_is_named(
     settings: dict[str, object], keys: set[str]
