@@ -132,8 +132,9 @@ workload:
         const auto found = counts.find(outcome);
         return found == counts.end() ? 0 : found->second;
     };
-    const uint32_t queries =
-        count("GetAllAssets VALID") + count("GetAllAssets PHANTOM_READ_CONFLICT");
+    // A query is aborted if only one of its endorsers has committed the latest block.
+    const uint32_t queries = count("GetAllAssets VALID") + count("GetAllAssets ABORTED") +
+                             count("GetAllAssets PHANTOM_READ_CONFLICT");
     EXPECT_NEAR(queries, 100, 3 * std::sqrt(400 * 0.25 * 0.75));
     EXPECT_EQ(count("CreateAsset VALID"), 400 - queries);
     EXPECT_GT(count("GetAllAssets PHANTOM_READ_CONFLICT"), queries / 2); // 9 others in the block
