@@ -19,7 +19,7 @@ OPENING = """\
 Quantities
 ==========
 
-This page defines each quantity that ``answer``, a `condition <limits.rst#conditions>`__ or
+This page defines each quantity that ``answer``, a `condition <ci.rst#conditions>`__ or
 ``summary.csv`` can name. The same words give the same number in ``run``, ``find``, ``compare``,
 ``sensitivity`` and the plots. You can check a figure with pandas:
 
@@ -83,7 +83,7 @@ For `require <ci.rst>`_, these rules apply too:
 * **A latency does not pass by losing its slow operations.** If a clause fails for that reason, the
   table also shows the ``overall`` latency, in which they count as infinite.
 * **A clause fails if its quantity was not measured.** A count of which nothing happened is 0.
-* **A verdict is marked as unreliable** if `its interval <precision.rst#intervals-and-marks>`__
+* **A verdict is marked as unreliable** if `its interval <ci.rst#confidence-intervals>`__
   allows the other one.
 * **An unfinished sweep never passes.** While runs are missing, ``iot-ledger report`` marks the
   condition ``undecided``, unless a finished run already violates it.

@@ -45,7 +45,7 @@ def test_each_page_keeps_its_path_and_is_in_the_navigation(pages):
     names = {f"doc/{path.stem}.html" for path in (ROOT / "doc").glob("*.rst")}
     listed = re.findall(r'class="toctree-l1"><a [^>]*href="([^"]+)"', pages[SITE / "index.html"])
 
-    assert len(names) > 70
+    assert len(names) > 40
     assert names - set(listed) == set()
 
 

@@ -101,7 +101,7 @@ def read_choice(options: argparse.Namespace) -> list[Any]:
 
 def add_precision(command: argparse.ArgumentParser, meaning: str) -> None:
     """Adds --precision and --budget."""
-    command.add_argument("--precision", metavar="PERCENT", help=f"{meaning} (doc/precision.rst)")
+    command.add_argument("--precision", metavar="PERCENT", help=f"{meaning} (doc/ci.rst)")
     command.add_argument(
         "--budget",
         metavar="TIME",

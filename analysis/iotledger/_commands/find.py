@@ -94,7 +94,7 @@ def add_parser(commands: Commands) -> None:
     add_advice(
         find,
         "repeat the first failing value with up to four keys relieved, one at a time, to find the "
-        "bottleneck (default: yes; see doc/advice.rst)",
+        "bottleneck (default: yes; see doc/answers.rst)",
     )
     add_json(find)
     caliper_options.add(find)

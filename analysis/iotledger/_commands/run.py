@@ -65,7 +65,7 @@ def add_parser(commands: Commands) -> None:
     add_advice(
         run,
         "repeat a run with up to four keys relieved, one at a time, to see which helps (default: "
-        "for the first point that fails or is overloaded, within a budget; see doc/advice.rst)",
+        "for the first point that fails or is overloaded, within a budget; see doc/answers.rst)",
     )
     add_all(run)
     add_json(run)

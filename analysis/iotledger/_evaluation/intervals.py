@@ -22,7 +22,7 @@ PRINTED = 0.95  # the confidence of an interval that is shown
 # The confidence of a verdict with `precision`. Within the default budget, it looks at its runs
 # about five times, and these looks share the 5 % (Bonferroni).
 DECIDING = 0.99
-# The batches of a single run. Few and long ones are the least correlated; doc/precision.rst has
+# The batches of a single run. Few and long ones are the least correlated; doc/ci.rst has
 # the error rates with this number.
 BATCHES = 5
 

@@ -26,7 +26,7 @@ from .._subjects import trials
 from .._subjects.tables import Tables
 from . import stretching
 
-# These are our choice. doc/precision.rst has the error rates with them.
+# These are our choice. doc/ci.rst has the error rates with them.
 FIRST_RUNS = 10
 LONGER = 4  # the factor by which a stage lengthens the load
 DEFAULT_BUDGET = 60.0  # [s] of estimated CPU time for each point
