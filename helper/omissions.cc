@@ -228,7 +228,7 @@ GetLargestPayload(const ScenarioPoint& point)
     return static_cast<double>(largest);
 }
 
-/// doc/fidelity.rst and doc/tcp.rst
+/// doc/network.rst and doc/tcp.rst
 void
 CheckTransport(const ScenarioPoint& point, const Links& links, const Warn& warn)
 {

@@ -3,7 +3,7 @@ name: cold-chain
 question: How long does an NB-IoT sensor take to commit a reading to the ledger, and what is lost?
 answer: [p95 devices latency, loss]
 network:
-  fidelity: message                    # optimistic on NB-IoT: see doc/fidelity.rst, and compare with packet
+  fidelity: message                    # optimistic on NB-IoT: see doc/network.rst, and compare with packet
   links: [{ nodes: [de, fr, pl], profile: nb-iot }]
   topology:
     type: sites

@@ -32,7 +32,7 @@ def advise(scenario: Any, points: Sequence[Point], traces: Traces = Traces()) ->
     faster, settings, gain = _choose(longest, models, swept)
     advice = [_tell(gain, settings)] if settings else []
     if "network.fidelity" in settings:
-        advice[0] += " (doc/fidelity.rst)"
+        advice[0] += " (doc/network.rst)"
     if sum(point.cost for point in points) * scenario.repetitions / gain > SLOW_SECONDS:
         _, settings, gain = _choose(faster, _shorter_loads(faster), swept)
         if scenario.repetitions > 1:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Every scenario of the project in small, by packets and by messages as a whole (doc/fidelity.rst).
+"""Every scenario of the project in small, by packets and by messages as a whole (doc/network.rst).
 
 Chance makes runs differ, most where packets are lost. So a scenario is repeated, and more often where three
 runs do not tell a difference from chance.

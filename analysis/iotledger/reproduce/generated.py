@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Compares the two levels on generated scenarios (doc/fidelity.rst).
+"""Compares the two levels on generated scenarios (doc/network.rst).
 
 The scenarios lose no packets, and offer each link at most half of what it can carry.
 """
