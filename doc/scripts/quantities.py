@@ -55,13 +55,13 @@ Battery life excludes the warm-up too. Latency, loss and throughput include it, 
 """
 OF_CONDITIONS = """\
 A clause is checked separately for every kind of traffic, unless it names one, as in ``p95 create
-latency``. An unnamed `message loss <balance.rst#failure-rate>`_ is also checked for each group of
+latency``. An unnamed `message loss <sensor-to-ledger.rst#failure-rate>`_ is also checked for each group of
 publishers and each entry of ``traffic.publishers``. Latency and throughput are pooled over all of
 ``traffic.publishers``, so a percentile can hide a small, slow group. To check such a group, add a
 loss clause or use ``max latency``.
 
 A limit on loss or latency is also checked for each `group of subscribers
-<balance.rst#groups-of-subscribers>`_, unless it names one, as in ``loss to subscriber1``, or is on
+<sensor-to-ledger.rst#groups-of-subscribers>`_, unless it names one, as in ``loss to subscriber1``, or is on
 a row of the summary.
 
 **A value does not pass by what it leaves out.**

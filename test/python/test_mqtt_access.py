@@ -175,7 +175,7 @@ def test_passwords_are_stored_only_where_the_manual_says(tmp_path, capsys):
     }
     assert stored == {"scenario.yaml", "manifest.json"}
     assert all(
-        name in (ROOT / "doc" / "mqtt-access.rst").read_text(encoding="utf-8") for name in stored
+        name in (ROOT / "doc" / "mqtt.rst").read_text(encoding="utf-8") for name in stored
     )
 
 
