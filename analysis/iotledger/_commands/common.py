@@ -158,7 +158,7 @@ def add_json(command: argparse.ArgumentParser) -> None:
         "--json",
         action="store_true",
         help="print the main results as JSON on standard output, and everything else on standard "
-        "error (see doc/json.rst)",
+        "error (see doc/results.rst)",
     )
 
 
