@@ -336,7 +336,7 @@ CheckRadios(const ScenarioPoint& point, const Links& links, const Warn& warn)
     }
 }
 
-/// doc/scope.rst and doc/radio-and-energy.rst
+/// doc/trust.rst and doc/radio-and-energy.rst
 void
 CheckHosts(const ScenarioPoint& point, const Warn& warn)
 {
@@ -375,7 +375,7 @@ CheckHosts(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/scope.rst. If a machine has all nodes, network.link describes its loopback interface.
+/// doc/trust.rst. If a machine has all nodes, network.link describes its loopback interface.
 void
 CheckSharedMachines(const ScenarioPoint& point, const Warn& warn)
 {
@@ -407,7 +407,7 @@ CheckSharedMachines(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/mqtt.rst, doc/operations.rst and doc/serve.rst
+/// doc/mqtt.rst, doc/tcp.rst and doc/serve.rst
 void
 CheckProtocols(const ScenarioPoint& point, const Warn& warn)
 {
@@ -596,8 +596,8 @@ CheckQueue(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
-/// doc/energy.rst. A host profile's energy per byte leaves out joining and listening, which use
-/// most.
+/// doc/radio-and-energy.rst. A host profile's energy per byte leaves out joining and listening,
+/// which use most.
 void
 CheckRadioEnergy(const ScenarioPoint& point, const Warn& warn)
 {

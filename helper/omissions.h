@@ -23,7 +23,7 @@ class ScenarioPoint;
 /**
  * @ingroup iot-ledger
  * @brief Warns of what the manual lists as left out, if a scenario's keys show that its results
- * depend on it. doc/scope.rst lists the rules.
+ * depend on it. doc/trust.rst lists the omissions.
  */
 class Omissions
 {

@@ -61,8 +61,8 @@ publishers and each entry of ``traffic.publishers``. Latency and throughput are 
 loss clause or use ``max latency``.
 
 A limit on loss or latency is also checked for each `group of subscribers
-<sensor-to-ledger.rst#groups-of-subscribers>`_, unless it names one, as in ``loss to subscriber1``, or is on
-a row of the summary.
+<sensor-to-ledger.rst#groups-of-subscribers>`_, unless it names one, as in ``loss to subscriber1``,
+or is on a row of the summary.
 
 **A value does not pass by what it leaves out.**
 

@@ -152,7 +152,7 @@ def test_a_size_limit_at_both_ends_of_a_bridge_excuses_no_difference() -> None:
 
 
 def test_the_manual_explains_each_known_difference() -> None:
-    scope = " ".join((ROOT / "doc" / "scope.rst").read_text(encoding="utf-8").split())
+    scope = " ".join((ROOT / "doc" / "trust.rst").read_text(encoding="utf-8").split())
 
     for difference in known.KNOWN_DIFFERENCES:
         assert difference.phrase in scope

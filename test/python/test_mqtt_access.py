@@ -174,9 +174,7 @@ def test_passwords_are_stored_only_where_the_manual_says(tmp_path, capsys):
         if path.is_file() and b"hunter" in path.read_bytes()
     }
     assert stored == {"scenario.yaml", "manifest.json"}
-    assert all(
-        name in (ROOT / "doc" / "mqtt.rst").read_text(encoding="utf-8") for name in stored
-    )
+    assert all(name in (ROOT / "doc" / "mqtt.rst").read_text(encoding="utf-8") for name in stored)
 
 
 @pytest.mark.parametrize(

@@ -57,8 +57,8 @@ def test_an_esp32_has_the_published_times():
 
 
 def test_the_manual_lists_every_name():
-    page = (ROOT / "doc" / "operations.rst").read_text(encoding="utf-8")
-    table = page.partition("Your own costs")[0]
+    page = (ROOT / "doc" / "authentication.rst").read_text(encoding="utf-8")
+    table = page.partition("Operation names")[2].partition("Your own costs")[0]
     names = {row.name for row in SERVER.rows if not row.name.startswith("socket")}
     names = {re.sub(r"^(ml-\w+)-\d+", r"\1-N", name) for name in names}
     assert set(re.findall(r"``([\w-]+)``", table)) == names

@@ -8,7 +8,7 @@
     get;1.000;4,7                 separated by commas, semicolons, tabs or bars
 
 What could mean two things is refused with both. The rules for numbers are those of recorded times
-(doc/files.rst).
+(doc/writing.rst).
 """
 
 from __future__ import annotations

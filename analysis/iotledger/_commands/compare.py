@@ -28,7 +28,7 @@ def add_parser(commands: Commands) -> None:
         type=to_path,
         help="what to compare with A: either another result folder (ratios are then B / A), or a "
         "measurement in Caliper's report.html or table, or in a Fabric peer's log (see "
-        "doc/files.rst)",
+        "doc/compare.rst)",
     )
     compare.add_argument(
         "--quantity",

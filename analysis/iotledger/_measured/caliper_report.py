@@ -66,7 +66,7 @@ class CaliperReport:
 
 
 def read_caliper_report(path: str | os.PathLike[str]) -> CaliperReport:
-    """Reads a report in any of the formats of doc/files.rst. @throws MeasurementError"""
+    """Reads a report in any of the formats of doc/compare.rst. @throws MeasurementError"""
     with opened(path) as file:
         return parse(file)
 

@@ -93,7 +93,7 @@ class PeerLog:
 
 
 def read_peer_log(path: str | os.PathLike[str]) -> PeerLog:
-    """Reads a log in any of the formats of doc/files.rst. @throws MeasurementError"""
+    """Reads a log in any of the formats of doc/compare.rst. @throws MeasurementError"""
     with opened(path) as file:
         return parse(file, "a Fabric peer's log")
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Which costs a figure contains, by the recorded stages, utilizations and energies.
 
-The shares only decide what is worth saying. doc/trust.rst has the rules.
+The shares only decide what is worth saying.
 """
 
 from __future__ import annotations

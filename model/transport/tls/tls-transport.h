@@ -46,7 +46,7 @@ class TlsMessageChannel;
  * ML-DSA, is always modelled, so its peers have to be modelled, too.
  *
  * Source: RFC 8446 (TLS 1.3); RFC 5246, 5077, 5289 and 8422 (TLS 1.2); OpenSSL 3.0 where they leave
- * a choice. doc/tcp.rst tells what is left out.
+ * a choice. doc/trust.rst tells what is left out.
  */
 class TlsTransport : public Transport
 {

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Differences from mosquitto that doc/scope.rst explains. They do not count as failures."""
+"""Differences from mosquitto that doc/trust.rst explains. They do not count as failures."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from .outcome import Outcome
 class KnownDifference:
     """A difference with a reason. Keep its predicate narrow: it excuses the whole case."""
 
-    phrase: str  # of doc/scope.rst, where the reason is
+    phrase: str  # of doc/trust.rst, where the reason is
     applies: Callable[[Case, Outcome, Outcome], bool]  # to the real and the simulated outcome
 
 
