@@ -54,11 +54,11 @@ Battery life excludes the warm-up too. Latency, loss and throughput include it, 
 ``steady``. These words select another definition, as in ``steady p95 latency``:
 """
 OF_CONDITIONS = """\
-A clause is checked separately for every kind of traffic, unless it names one, as in ``p95 create
-latency``. An unnamed `message loss <sensor-to-ledger.rst#failure-rate>`_ is also checked for each group of
-publishers and each entry of ``traffic.publishers``. Latency and throughput are pooled over all of
-``traffic.publishers``, so a percentile can hide a small, slow group. To check such a group, add a
-loss clause or use ``max latency``.
+A clause is checked separately for every kind of traffic, unless it names one, as in
+``p95 create latency``. An unnamed `message loss <sensor-to-ledger.rst#failure-rate>`_ is also
+checked for each group of publishers and each entry of ``traffic.publishers``. Latency and
+throughput are pooled over all of ``traffic.publishers``, so a percentile can hide a small, slow
+group. To check such a group, add a loss clause or use ``max latency``.
 
 A limit on loss or latency is also checked for each `group of subscribers
 <sensor-to-ledger.rst#groups-of-subscribers>`_, unless it names one, as in ``loss to subscriber1``,
