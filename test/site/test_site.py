@@ -105,10 +105,10 @@ def test_a_page_fits_the_screen_and_loads_offline(browser, page, size):
     [
         ("persistent session", "mqtt"),
         ("battery life", "sleep"),
-        ("bottleneck", "limits"),
+        ("bottleneck", "find"),
         ("read conflict", "private-data"),
         ("exit code", "results"),
-        ("NAT timeout", "hosts-and-network"),
+        ("NAT timeout", "network"),
         ("MqttBroker", "attributes"),
         ("deep_sleep", "site/python-api"),
     ],
