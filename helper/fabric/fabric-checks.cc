@@ -109,7 +109,7 @@ CheckGossip(ScenarioPoint& point)
                      "at least requiredPeerCount, " +
                          point.GetText(implicit + "requiredPeerCount"));
     }
-    if (point.GetText("workload.sdk") == "fabric-network" &&
+    if (point.GetText("workload.sdk") == "fabric-network" && point.GetFlag("workload.discover") &&
         !point.GetFlag("fabric.gossip.enabled"))
     {
         point.Refuse(

@@ -873,6 +873,18 @@ FabricNetwork::InstallClients()
     const auto orderers = GetEndpoints("orderer", FabricOrderer::PORT);
     const auto servers = std::make_shared<std::vector<FabricEndpoint>>(peers);
     servers->insert(servers->end(), orderers.begin(), orderers.end());
+    const auto profile = std::make_shared<FabricDirectClient::ConnectionProfile>();
+    profile->orderers = orderers;
+    for (std::size_t i = 0; i < peers.size() && m_settings.hasDirectClients; ++i)
+    {
+        for (const auto& channel : m_settings.channels)
+        {
+            if (m_consortium->IsMember(m_participants[orderers.size() + i].organization, channel))
+            {
+                profile->peers[channel].push_back(peers[i]);
+            }
+        }
+    }
     for (std::size_t i = m_servers; i < m_participants.size(); ++i)
     {
         const auto& environment = m_participants[i].environment;
@@ -881,6 +893,7 @@ FabricNetwork::InstallClients()
             auto client = m_directClientFactory.Create<FabricDirectClient>();
             client->SetEnvironment(environment);
             client->SetServers(servers);
+            client->SetConnectionProfile(profile);
             client->AddDiscoveryInterest(m_settings.chaincode, m_settings.discoveredCollections);
             environment.node->AddApplication(client);
             m_clients.push_back(client);

@@ -25,6 +25,7 @@ namespace
 {
 
 constexpr const char* CALIPER_NETWORK = "workload.network";
+constexpr const char* DISCOVER_FIELD = "connectionProfile.discover"; // of an organization
 constexpr const char* LEFT_OUT_KEYS = "ignored"; // the field of a reduced network that lists them
 
 /// @return a field of a network file's entry that has to be a name. @throws ScenarioError
@@ -91,6 +92,24 @@ ListIdentities(const ScenarioValue& organization, const std::filesystem::path& w
     return names.empty() ? std::vector{ScenarioValue::MakeScalar("User1")} : names;
 }
 
+/// @return whether an organization's clients use discovery. With a connection profile, Caliper's
+/// default is false (ConnectionProfileDefinition.js). @throws ScenarioError
+bool
+UsesDiscovery(const ScenarioValue& organization)
+{
+    const auto* discover = organization.FindPath(DISCOVER_FIELD);
+    if (!discover)
+    {
+        return !organization.Find("connectionProfile");
+    }
+    const bool isTrue = IsAmong(discover->text, {"true", "True", "TRUE"});
+    if (!isTrue && !IsAmong(discover->text, {"false", "False", "FALSE"}))
+    {
+        RefuseValue(*discover, JoinKey("organizations[]", DISCOVER_FIELD), "true or false");
+    }
+    return isTrue;
+}
+
 ScenarioValue
 MakeNamed(const std::string& field, const ScenarioValue& name)
 {
@@ -131,6 +150,7 @@ AddIgnoredKeys(const ScenarioValue& value, const std::string& name, ScenarioValu
                                                "channels[].contracts[].id",
                                                "channels[].contracts[].contractID",
                                                "organizations[].mspid",
+                                               "organizations[].connectionProfile.discover",
                                                "organizations[].identities.certificates[].name",
                                                "organizations[].identities.wallet.path",
                                                LEFT_OUT_KEYS};
@@ -157,7 +177,8 @@ AddIgnoredKeys(const ScenarioValue& value, const std::string& name, ScenarioValu
     }
 }
 
-/// @return a network file with only the names, so that no private key gets into results.
+/// @return a network file with only the names and `discover`, so that no private key gets into
+/// results.
 ScenarioValue
 ReduceNetwork(const ScenarioValue& network, const std::filesystem::path& workspace)
 {
@@ -189,7 +210,12 @@ ReduceNetwork(const ScenarioValue& network, const std::filesystem::path& workspa
         {
             identities.push_back(MakeNamed("name", name));
         }
+        const bool usesDiscovery = UsesDiscovery(organization);
         organization = MakeNamed("mspid", GetEntryName(organization, "organizations", "mspid"));
+        if (!usesDiscovery)
+        {
+            organization.PutPath(DISCOVER_FIELD, ScenarioValue::MakeScalar("false"));
+        }
         organization.PutPath("identities.certificates", ScenarioValue::MakeList(identities));
     }
     // It may have been reduced before.
@@ -243,6 +269,29 @@ ReadNetworkYaml(const std::string& text, const std::string& path)
         error.isSecret = error.value.has_value();
         error.value.reset();
         throw ScenarioError(error);
+    }
+}
+
+void
+WarnOfMixedDiscovery(ScenarioPoint& point)
+{
+    const auto* organizations = point.Find(JoinKey(CALIPER_NETWORK, "organizations"));
+    if (!organizations || point.GetText("workload.sdk") != "fabric-network")
+    {
+        return;
+    }
+    const auto& all = organizations->items;
+    if (std::any_of(all.begin(), all.end(), UsesDiscovery) &&
+        !std::all_of(all.begin(), all.end(), UsesDiscovery))
+    {
+        point.AddDiagnostics(
+            {Diagnostic::Because(DiagnosticCode::IGNORED,
+                                 organizations->location,
+                                 CALIPER_NETWORK,
+                                 "the organizations differ in connectionProfile.discover, but all "
+                                 "simulated clients have workload.discover: " +
+                                     point.GetText("workload.discover"),
+                                 "")});
     }
 }
 
@@ -320,11 +369,18 @@ ExpandCaliperNetwork(ScenarioValue& written)
         putDefault("fabric.channel", *channels.front().Find("channelName"));
     }
     putDefault("fabric.channels", ScenarioValue::MakeScalar(std::to_string(channels.size())));
+    const auto* sdk = written.FindPath("workload.sdk");
+    if (sdk && sdk->text == "fabric-network" &&
+        !UsesDiscovery(network.Find("organizations")->items.front()))
+    {
+        putDefault("workload.discover", ScenarioValue::MakeScalar("false"));
+    }
 }
 
 void
 WarnOfIgnoredNetworkKeys(ScenarioPoint& point)
 {
+    WarnOfMixedDiscovery(point);
     const auto key = JoinKey(CALIPER_NETWORK, LEFT_OUT_KEYS);
     const auto keys = point.GetTexts(key);
     if (keys.empty())

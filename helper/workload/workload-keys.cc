@@ -78,12 +78,15 @@ DescribeWorkload()
         Attribute("workload.queryStrategy", "FabricDirectClient", "QueryStrategy")
             .WithChoices({"msp_single", "msp_round_robin"}).OnlyWith({{"workload.sdk",
             "fabric-network"}}),
+        Attribute("workload.discover", "FabricDirectClient", "Discover")
+            .OnlyWith({{"workload.sdk", "fabric-network"}}),
         Structure("workload.collectionNames", Shape::NAMES, "a list of collections such as [prices]",
             "Private data collections of fabric.chaincode that the clients include in their "
             "discovery requests, as with addDiscoveryInterest in the SDK fabric-network. Without "
             "this key, the clients choose endorsers by the chaincode's endorsement policy "
             "alone.").Optional()
-            .OnlyWith({{"workload.sdk", "fabric-network"}}),
+            .OnlyWith({{"workload.sdk", "fabric-network"}})
+            .OnlyWith({{"workload.discover", "true"}}),
         Attribute("workload.niceness", "Process", "Niceness"),
         Attribute("workload.timeouts.evaluate", "FabricClient", "EvaluateTimeout"),
         Attribute("workload.timeouts.endorse", "FabricClient", "EndorseTimeout"),

@@ -28,6 +28,13 @@ namespace
 const char* const PROCESS_PROPOSAL = "/protos.Endorser/ProcessProposal";
 const char* const NO_RESPONSES = "No valid responses from any peers. Errors:";
 
+/// @return the part of the SDK's error message for one peer that has not endorsed.
+std::string
+FormatPeerError(const std::string& peer, const std::string& status, const std::string& message)
+{
+    return " peer=" + peer + ", status=" + status + ", message=" + message;
+}
+
 } // namespace
 
 DirectTransaction::DirectTransaction(FabricDirectClient& client,
@@ -56,9 +63,13 @@ DirectTransaction::Propose(const fabric::SignedProposal& proposal, Time cost)
                               m_peers = found->GetPeers(m_direct.GetIdentity().GetMspId());
                               Evaluate(m_direct.m_queryPeer, 0);
                           }
-                          else
+                          else if (m_direct.m_usesDiscovery)
                           {
                               Plan(*found);
+                          }
+                          else
+                          {
+                              AskAll(*found);
                           }
                       }));
 }
@@ -191,7 +202,14 @@ DirectTransaction::Ask(uint32_t endorser)
          m_direct.GetCosts().endorse + std::exchange(m_signing, Time()),
          m_direct.m_endorseTimeout,
          [this, endorser](const GrpcStatus& status, const SharedBytes& message) {
-             Take(endorser, status, message);
+             if (m_plan)
+             {
+                 Take(endorser, status, message);
+             }
+             else
+             {
+                 Collect(endorser, status, message);
+             }
          });
 }
 
@@ -220,9 +238,9 @@ DirectTransaction::Take(uint32_t endorser, const GrpcStatus& status, const Share
                          isEndorsed ? EncodeMessage(response.endorsement()) : SharedBytes());
         if (!isEndorsed)
         {
-            m_refusals += " peer=" + m_endorsers[endorser] +
-                          ", status=" + std::to_string(response.response().status()) +
-                          ", message=" + response.response().message();
+            m_refusals += FormatPeerError(m_endorsers[endorser],
+                                          std::to_string(response.response().status()),
+                                          response.response().message());
         }
         else if (m_results.empty())
         {
@@ -252,9 +270,100 @@ DirectTransaction::CompareEndorsements()
         Fail(GrpcCode::ABORTED, NO_RESPONSES + m_refusals);
         return;
     }
+    for (const auto& endorsement : m_plan->GetEndorsements())
+    {
+        if (!endorsement.IsEmpty())
+        {
+            m_endorsements.push_back(endorsement);
+        }
+    }
+    HandleEndorsed(m_results);
+}
+
+void
+DirectTransaction::AskAll(const DiscoveredChannel& channel)
+{
+    const auto& named = m_request.endorsingOrganizations;
+    for (const auto& mspId : named)
+    {
+        const auto peers = channel.GetPeers(mspId);
+        m_endorsers.insert(m_endorsers.end(), peers.begin(), peers.end());
+    }
+    if (named.empty())
+    {
+        for (const auto& peer : channel.peers)
+        {
+            m_endorsers.push_back(peer.name);
+        }
+    }
+    if (m_endorsers.empty())
+    {
+        Fail(GrpcCode::ABORTED, NO_RESPONSES);
+        return;
+    }
+    m_orderers = channel.orderers;
+    m_peers = m_direct.GetEventPeers(channel);
+    m_waiting = static_cast<uint32_t>(m_endorsers.size());
+    for (uint32_t endorser = 0; endorser < m_endorsers.size(); ++endorser)
+    {
+        Ask(endorser);
+    }
+}
+
+void
+DirectTransaction::Collect(uint32_t endorser, const GrpcStatus& status, const SharedBytes& message)
+{
+    fabric::ProposalResponse response;
+    if (status.IsOk() && DecodeMessage(response, message))
+    {
+        m_responses[endorser] = std::move(response);
+    }
+    else
+    {
+        m_refusals += FormatPeerError(m_endorsers[endorser], "grpc", status.message);
+    }
+    if (--m_waiting == 0)
+    {
+        JoinResponses();
+    }
+}
+
+void
+DirectTransaction::JoinResponses()
+{
+    const auto responses = std::exchange(m_responses, {});
+    const fabric::ProposalResponse* firstEndorsed = nullptr;
+    for (const auto& [endorser, response] : responses)
+    {
+        if (!response.has_endorsement())
+        {
+            m_refusals += FormatPeerError(m_endorsers[endorser],
+                                          std::to_string(response.response().status()),
+                                          response.response().message());
+            continue;
+        }
+        m_endorsements.push_back(EncodeMessage(response.endorsement()));
+        if (!firstEndorsed)
+        {
+            firstEndorsed = &response;
+        }
+    }
+    if (!firstEndorsed)
+    {
+        Fail(GrpcCode::ABORTED, NO_RESPONSES + m_refusals);
+        return;
+    }
+    // The SDK takes the first response even if that is a chaincode's error.
+    m_results = responses.begin()->second.payload();
+    HandleEndorsed(firstEndorsed->payload());
+}
+
+void
+DirectTransaction::HandleEndorsed(const std::string& payload)
+{
     m_result.endorsed = Simulator::Now();
     m_result.payload =
-        SharedBytes(std::string_view(DecodeChaincodeAction(m_results)->response().payload()));
+        SharedBytes(std::string_view(DecodeChaincodeAction(payload)->response().payload()));
     m_silent.insert(m_peers.begin(), m_peers.end());
     const std::weak_ptr<FabricTransaction> self = shared_from_this();
     m_timeout = Simulator::Schedule(m_direct.m_commitStatusTimeout, [this, self] {
@@ -328,18 +437,13 @@ DirectTransaction::Submit()
 {
     std::string error;
     const auto unpacked = UnpackProposal(m_proposal, error);
-    std::vector<SharedBytes> endorsements;
-    for (const auto& endorsement : m_plan->GetEndorsements())
-    {
-        if (!endorsement.IsEmpty())
-        {
-            endorsements.push_back(endorsement);
-        }
-    }
+    const auto endorsements = std::exchange(m_endorsements, {});
     const auto payload =
         MakeTransactionPayload(*unpacked, SharedBytes(std::string_view(m_results)), endorsements);
     const auto envelope = Seal(payload.ToString());
-    SendTo(0, EncodeMessage(envelope.value), envelope.cost);
+    // Only discovery makes the first pass, over the orderers that are connected.
+    const std::size_t attempt = m_direct.m_usesDiscovery ? 0 : m_orderers.size();
+    SendTo(attempt, EncodeMessage(envelope.value), envelope.cost);
 }
 
 void

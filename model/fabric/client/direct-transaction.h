@@ -31,8 +31,13 @@ namespace iotledger
  * not take it is followed by the next, in random order: first those to which there is a connection,
  * then all once more.
  *
+ * Without discovery, the client waits for the responses of all peers. It submits the payload of the
+ * first one in the connection profile that responded, with all endorsements. It tries each orderer
+ * once, in the profile's order.
+ *
  * Source: hyperledger/fabric-sdk-node v2.2, fabric-network/src/transaction.ts,
- * impl/event/transactioneventhandler.ts, impl/query; fabric-common/lib/DiscoveryHandler.js.
+ * impl/event/transactioneventhandler.ts, impl/query; fabric-common/lib/DiscoveryHandler.js,
+ * Proposal.js (send) and Commit.js (build, send).
  */
 class DirectTransaction : public FabricTransaction
 {
@@ -52,9 +57,17 @@ class DirectTransaction : public FabricTransaction
 
     void Plan(const DiscoveredChannel& channel);
     void AskNextLayout();
-    void Ask(uint32_t endorser);
     void Take(uint32_t endorser, const GrpcStatus& status, const SharedBytes& message);
     void CompareEndorsements();
+
+    /// These three take the place of the four above if the client does not use discovery.
+    void AskAll(const DiscoveredChannel& channel);
+    void Collect(uint32_t endorser, const GrpcStatus& status, const SharedBytes& message);
+    void JoinResponses();
+
+    void Ask(uint32_t endorser);
+    /// @param payload the ProposalResponsePayload whose result the application gets
+    void HandleEndorsed(const std::string& payload);
 
     /// Listens for the commit at the peers from @p next on, then submits.
     void Listen(std::size_t next);
@@ -75,6 +88,8 @@ class DirectTransaction : public FabricTransaction
     bool m_hasMismatch{false}; //!< whether results of the current layout differ
     std::string m_refusals;    //!< what endorsers said instead of endorsing
     std::string m_results;     //!< the ProposalResponsePayload that is submitted
+    std::map<uint32_t, fabric::ProposalResponse> m_responses; //!< by endorser; without discovery
+    std::vector<SharedBytes> m_endorsements;                  //!< that are submitted
     std::vector<std::string> m_orderers;
     GrpcStatus m_refusal{GrpcCode::UNAVAILABLE,
                          "No committers assigned to the channel"}; //!< of the last one tried

@@ -35,6 +35,25 @@ namespace
 /// Longest wait for discovery. Source: fabric-common/lib/Client.js (newEndpoint, requestTimeout).
 const Time REQUEST_TIMEOUT = Seconds(3);
 
+/// @return the members of @p channel that @p profile lists.
+std::unique_ptr<DiscoveredChannel>
+ListChannelMembers(const FabricDirectClient::ConnectionProfile& profile, const std::string& channel)
+{
+    auto members = std::make_unique<DiscoveredChannel>();
+    if (const auto peers = profile.peers.find(channel); peers != profile.peers.end())
+    {
+        for (const auto& peer : peers->second)
+        {
+            members->peers.push_back({peer.name, peer.mspId});
+        }
+    }
+    for (const auto& orderer : profile.orderers)
+    {
+        members->orderers.push_back(orderer.name);
+    }
+    return members;
+}
+
 } // namespace
 
 TypeId
@@ -63,7 +82,16 @@ FabricDirectClient::GetTypeId()
                           "2.2 (gateway.ts); Caliper's default configuration uses msp_round_robin.",
                           StringValue("msp_single"),
                           MakeStringAccessor(&FabricDirectClient::m_queryStrategy),
-                          MakeStringChecker());
+                          MakeStringChecker())
+            .AddAttribute("Discover",
+                          "Whether a fabric-network client uses service discovery. If false, the "
+                          "client sends each proposal to all peers of the channel, submits their "
+                          "endorsements without comparing them, and tries the orderers in a fixed "
+                          "order. The default is from the SDK fabric-network 2.2 (gateway.ts); a "
+                          "Caliper network file overrides it with connectionProfile.discover.",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&FabricDirectClient::m_usesDiscovery),
+                          MakeBooleanChecker());
     return tid;
 }
 
@@ -78,6 +106,12 @@ void
 FabricDirectClient::SetServers(Servers servers)
 {
     m_servers = std::move(servers);
+}
+
+void
+FabricDirectClient::SetConnectionProfile(std::shared_ptr<const ConnectionProfile> profile)
+{
+    m_profile = std::move(profile);
 }
 
 void
@@ -221,6 +255,12 @@ FabricDirectClient::Discover(const std::string& channel, const std::string& chai
     }
     const DiscoveryKey key{channel, chaincode};
     auto& discovery = m_discoveries[key];
+    if (!discovery.channel && !m_usesDiscovery)
+    {
+        NS_ABORT_MSG_IF(!m_profile,
+                        "FabricDirectClient: call SetConnectionProfile if Discover is false");
+        discovery.channel = ListChannelMembers(*m_profile, channel);
+    }
     if (discovery.channel)
     {
         found(discovery.channel.get(), {});
@@ -413,7 +453,8 @@ FabricDirectClient::Resubmit(const std::string& channel, const SharedBytes& enve
             return;
         }
         const auto& orderers = found->orderers;
-        const auto orderer = orderers[Draw(static_cast<uint32_t>(orderers.size()))];
+        const auto orderer =
+            orderers[m_usesDiscovery ? Draw(static_cast<uint32_t>(orderers.size())) : 0];
         Run(GetCosts().submit, [this, orderer, envelope] {
             GetServer(orderer)->Call("/orderer.AtomicBroadcast/Broadcast",
                                      envelope,

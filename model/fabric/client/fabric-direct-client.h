@@ -46,6 +46,9 @@ struct CommitNotice
  * stream of filtered blocks from each peer that EventStrategy names. These streams bring every
  * transaction of the channel to every client.
  *
+ * If the attribute Discover is false, it proposes to all peers of its connection profile instead,
+ * and submits their endorsements without comparing them.
+ *
  * What discovery has told of a chaincode holds for good: fabric-network passes no refreshAge, and
  * so switches refreshing off. Where the SDK has errors without a code, results have the code by
  * which a gateway reports the same failure, and the SDK's message.
@@ -60,12 +63,22 @@ class FabricDirectClient : public FabricClient
     /// Peers and orderers with their addresses, as name service and connection profile have them.
     using Servers = std::shared_ptr<const std::vector<FabricEndpoint>>;
 
+    /// The servers that a client uses without discovery, in the order in which it prefers them.
+    struct ConnectionProfile
+    {
+        std::map<std::string, std::vector<FabricEndpoint>> peers; //!< by channel
+        std::vector<FabricEndpoint> orderers;
+    };
+
     static TypeId GetTypeId();
 
     FabricDirectClient();
     ~FabricDirectClient() override;
 
     void SetServers(Servers servers);
+
+    /// Required if the attribute Discover is false. SetServers must get the same servers.
+    void SetConnectionProfile(std::shared_ptr<const ConnectionProfile> profile);
 
     /// Names the private data collections that the transactions of @p chaincode use. Discovery then
     /// plans with their endorsement policies and their members. Call it before the first of these.
@@ -136,6 +149,8 @@ class FabricDirectClient : public FabricClient
     /// @return the peers whose commits count, by EventStrategy.
     std::vector<std::string> GetEventPeers(const DiscoveredChannel& channel) const;
 
+    bool m_usesDiscovery{true};
+    std::shared_ptr<const ConnectionProfile> m_profile;
     std::string m_eventStrategy;
     std::string m_queryStrategy;
     std::map<std::string, std::vector<std::string>> m_collections; //!< by chaincode

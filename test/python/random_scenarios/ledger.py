@@ -78,6 +78,8 @@ class LedgerDraw(Draw):
         if self.chance(0.25):
             base["fabric.cutRule"] = "random_programs:cutter"
             base["fabric.cutRuleParameters"] = {"most": source.choice((1, 4, 50))}
+        if self.chance(0.1):
+            base.update({"workload.sdk": "fabric-network", "workload.discover": False})
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations
