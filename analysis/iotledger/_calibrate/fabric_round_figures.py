@@ -12,7 +12,11 @@ from typing import Collection, Mapping
 import numpy as np
 import pandas as pd
 
+from .._evaluation import stability
+from .._judging.overload import find_overload
 from .._measured.caliper_report import Round
+from .._results.result import Result
+from .._subjects import flows
 from .fabric_loads import Figure, Simulated, Use
 
 # The share by which a round's figure is expected to be off although the costs are right; our
@@ -22,8 +26,8 @@ HELD_OUT = 3  # of so many rounds, the second is kept out of the fit
 # A latency is compared with the simulation only if it is so many times the report's resolution.
 FEWEST_STEPS = 3
 SATURATED = 0.9  # share of the send rate below which a throughput shows the capacity of the network
-# The growth of the mean latency from one third of a round to the next, from which the round is
-# overloaded.
+# The growth of the mean latency from one third of a round to the next, from which the growth is
+# extrapolated.
 GROWTH = 1.25
 COLUMNS = {
     "mean latency": "Avg Latency (s)",
@@ -121,6 +125,22 @@ class RoundFigures:
                 self.figures.append(Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s"))
 
 
+def needs_full_length(folder: Path) -> bool:
+    """Return whether a shortened run is overloaded, or so busy that a longer one may be.
+
+    Its figures then cannot be extrapolated: a backlog changes how many transactions conflict, and
+    how the processes share a machine. A closed loop limits its own backlog, however busy it is.
+    """
+    tables = Result(folder)._tables()
+    point = 1  # a single run has no other
+    if find_overload(tables, point):
+        return True
+    has_open_loop = any(
+        flows.patterns(tables, flow, point) & flows.OPEN_PATTERNS for flow in flows.of(tables)
+    )
+    return has_open_loop and stability.is_busy(tables, point)
+
+
 def _count(real: Round) -> float:
     return float(np.nansum([real.succ, real.fail]))
 
@@ -132,7 +152,8 @@ def _lengthen(
     simulation.
 
     The time after the last transaction is sent stays the same, unless the round is overloaded: then
-    latency keeps growing in proportion to the transactions that were sent.
+    latency keeps growing in proportion to the transactions that were sent. That rough estimate
+    suffices for the slopes of a fit; for other uses, check `needs_full_length` first.
     """
     if not 3 <= len(transactions) < count:
         return {}

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Simulates the loads of a fit with changed costs, within a budget of CPU time.
 
-The budget counts expected time, not measured time, so a machine's speed does not change a fit.
+The budget counts expected time, not measured time, so a machine's speed does not change a fit. A
+load that overloads the network is simulated in full, whatever the budget.
 """
 
 from __future__ import annotations
@@ -25,6 +26,7 @@ from .._trust import ranges
 from .fabric_costs import Vector
 from .fabric_loads import Load, Use
 from .fabric_profile import Profile
+from .fabric_round_figures import needs_full_length
 
 # Expected CPU time [s] of all loads. A fit has at most seven sets and five times ten probes.
 BUDGET = 20.0  # for one set of costs with all repetitions
@@ -42,6 +44,7 @@ USUAL_PEERS = 4  # for which these hold
 FEWEST_TRANSACTIONS = 200
 FEWEST_TURNS = 3  # times the transactions in flight
 FEWEST_BLOCKS = 4
+IN_FULL = "A load that may overload the simulated network is simulated once at its full length."
 
 
 class _Outcome(NamedTuple):
@@ -49,6 +52,7 @@ class _Outcome(NamedTuple):
 
     values: Vector  # of its figures
     properties: Mapping[str, Any]  # of its network and load, as `ranges` has them
+    is_too_short: bool  # whether it was shortened, and cannot be extrapolated
 
 
 class Trials:
@@ -120,12 +124,17 @@ class Trials:
     def _repeat(self, changes: Vector, places: Sequence[int], repetitions: int) -> Vector:
         keys = {place: (self._profile.to_text(changes), place, repetitions) for place in places}
         missing = [place for place in places if keys[place] not in self._results]
-        found = self._run(
-            [(changes, place, self._whole[place]) for place in missing],
-            repetitions,
-            repetitions == self._final,
-        )
-        self._results.update(zip((keys[place] for place in missing), found))
+        describes = repetitions == self._final
+        trials = [(changes, place, self._whole[place]) for place in missing]
+        found = dict(zip(missing, self._run(trials, repetitions, describes)))
+        overloaded = [place for place in missing if found[place].is_too_short]
+        trials = [
+            (changes, place, _at_message_level(self._loads[place].scenario)) for place in overloaded
+        ]
+        found.update(zip(overloaded, self._run(trials, 1, describes)))
+        if overloaded and IN_FULL not in self.notes:
+            self.notes.append(IN_FULL)
+        self._results.update({keys[place]: outcome for place, outcome in found.items()})
         return self._join({place: self._results[key].values for place, key in keys.items()})
 
     def _join(self, found: Mapping[int, Vector]) -> Vector:
@@ -142,6 +151,7 @@ class Trials:
         repetitions: int,
         describes: bool = False,
     ) -> list[_Outcome]:
+        """@param describes whether the outcomes also get `properties` and `is_too_short`"""
         if not trials:
             return []
         points = []
@@ -162,7 +172,9 @@ class Trials:
             runs = [load.measure(folder, is_shortened) for folder in folders]
             rows = [[run.get(figure.key, math.nan) for figure in load.figures] for run in runs]
             values = pd.DataFrame(rows, dtype=float).mean().to_numpy()
-            found.append(_Outcome(values, _describe(folders[:MOST_DESCRIBED]) if describes else {}))
+            properties = _describe(folders[:MOST_DESCRIBED]) if describes else {}
+            is_too_short = describes and is_shortened and any(map(needs_full_length, folders))
+            found.append(_Outcome(values, properties, is_too_short))
         shutil.rmtree(out)
         return found
 
