@@ -12,8 +12,7 @@ import html
 import math
 import re
 import statistics
-from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from enum import IntEnum
 from pathlib import Path
 from typing import Callable
@@ -22,11 +21,11 @@ from .._base.refusals import Mismatch
 from .._base.text import listed, shortened
 from .._base.text_encoding import decode
 from .host_costs import TOLERANCE, Operation, list_operations
+from .speed_runs import COMMAND, CONTINUATION, MULTI, NAMED, Row, Runs
 
 LARGEST_FILE = 4 << 20  # [B]; a run of all algorithms prints less than 100 KB
 DEFAULT_BLOCKS = [16, 64, 256, 1024, 8192, 16_384]  # [B]; OpenSSL 1.0 lacks the last
 LARGEST_WITHOUT_K = 10_000  # [B/s] in a table
-MOST_UNANSWERED = 100  # commands in a list above their outputs
 RSA_BITS = (512, 1024, 2048, 3072, 4096)  # those of `openssl speed` that a profile can have
 
 # What stands between a shell's redirections looks like a tag, but can have options.
@@ -41,28 +40,14 @@ CELLS = rf"((?:{GAP}{NUMBER}[sk]?(?![\w,.]| bit))*)"
 FIELDS = rf"((?::{NUMBER})+)"
 HMAC = r"hmac\([\w-]{1,20}\)"
 BULK = rf"(?<![\w-])((?:id-)?aes-?(?:128|256)[- ](?:cbc|gcm)|sha(?:2?-)?(?:1|256|512)|{HMAC}|evp)"
-NAMED = r"(?<![\w-])(rsa\d{3,4}|ecp-256|x25519|ml-?kem-?(?:512|768|1024)|ml-?dsa-?(?:44|65|87))"
 CURVE = r"ecdsa ?\(nistp256\)|ecdh ?\((?:nistp256|x25519)\)|eddsa ?\(ed25519\)"
 CLASSIC = rf"\b(rsa \d{{3,4}} bits?|{CURVE})"
-CONTINUATION = r"[\\^]\n+(?:> ?|more\? )*"  # of a line in sh or cmd.exe, with the next prompt
-PROGRAM = rf"openssl[\w.\"'}})-]{{0,12}}(?: | ?> ?| {CONTINUATION})"  # or OpenSSL's own prompt
-COMMAND = rf"(?:{PROGRAM}speed\b|(?<![\w-])speed(?= --?[a-z]))"  # options show it with any program
-WRAPPED_MULTI = rf"(?:\n|{CONTINUATION})?".join("multi")  # a terminal breaks a line anywhere
-MULTI = rf"(?<![a-z@/]){WRAPPED_MULTI}(?![a-z]|[-_./][a-z])"  # not in multi-core, or in a path
-OPTION = r"(?<![\w-])--?"
-VALUE = r"[ =\\]*[\"'“‘]?([\w-]{0,40})"
 ANY_ROW = r"(?m)^[^\w\n]*(\w[\w ()/-]{0,60}) \d+\.(?:\d\dk|\d{4,6}(s))\b"
 MR_TABLES = {"2": "rsa", "3": "dsa", "4": "ecdsa", "5": "ecdh", "6": "eddsa", "8": "ffdh"}
 # A line that cannot stand between the rows of a run: it has words, but no figure and no heading.
 OTHER_TEXT = (
     r"(?m)^(?!.*(?:\d\.\d|\+[fh]|/s\b|\bbytes\b))"
     r"(?=.*\b(?!(?:type|sign|verify|op|processed)\b)[a-z]{2})"
-)
-# The words of a command that select algorithms, as _simplify writes them.
-ALGORITHM = (
-    r"evp|[hc]mac|ghash|rand|whirlpool|(?:kem|signature)algorithms|ecd(?:sa|h)\w*|eddsa"
-    r"|(?:rsa|dsa|ffdh|aes|sha|mdc?|rmd|rc|ed|ecp|x|mlkem|mldsa|camellia)\d\w*"
-    r"|rsa|dsa|ffdh|aes|sha|camellia|(?:des|idea|seed|bf|blowfish|cast)(?:cbc|ede3)?"
 )
 
 # Blogs and word processors replace hyphens, and add characters without a width.
@@ -94,15 +79,6 @@ class Timing:
     seconds: dict[int, float]  # by block size [B]; only 0 for a public-key operation
     line: int
     rank: Rank
-
-
-@dataclass
-class Row:
-    """A result of any algorithm, even of one that no profile has."""
-
-    name: str
-    line: int
-    is_public_key: bool
 
 
 @dataclass
@@ -145,83 +121,10 @@ def read(text: str, file: str) -> SpeedOutput:
     return _Reader(file).read(plain)
 
 
-@dataclass
-class _Run:
-    """What is known of one run of `openssl speed`."""
-
-    arguments: str = ""
-    line: int = 0  # of its command; 0 if it has none
-    is_repeated: bool = False  # by a loop
-    follows_multi: int = 0  # the line of an earlier -multi that may apply to this run too
-    blocks: list[int] = field(default_factory=list)  # [B]
-    children: int = 0  # of -multi, as far as the output shows them
-    algorithm: str = ""  # the latest that -multi has named; its totals may say only "evp"
-    has_results: bool = False
-    has_output: bool = False  # of any kind
-    is_interrupted: bool = False  # whether other text has followed a result
-    selection: str = ""  # its arguments, with the values of a loop and without that of -multi
-    first_child_line: int = 0
-    sums: _Sums | None = None  # from its first result on, if it has several processes
-
-    def option(self, name: str) -> str | None:
-        """Return the word after an option, or None if the command does not have the option."""
-        values = re.findall(rf"{OPTION}{name}(?![a-z]){VALUE}", self.arguments)
-        return str(values[-1]) if values else None
-
-
-class _Sums:
-    """Decides which of the rows below a -multi are certainly sums of its processes."""
-
-    def __init__(self, run: _Run, unanswered: list[_Run]):
-        """@param unanswered the commands before and behind the run's own that have no output"""
-        multi = run.option("multi")
-        self._run = run
-        self._words: list[str] = []  # of the commands with this -multi
-        self._rival_words: list[str] = []  # of the others
-        for command in (run, *unanswered):
-            words = [_simplify(word) for word in re.findall(r"[\w$%./-]+", command.selection)]
-            if multi is not None and command.option("multi") == multi:
-                self._words += words
-            elif not run.children and command.line < run.line:
-                self._rival_words += words
-        has_variable = any(word.startswith(("$", "%")) for word in self._words)
-        has_algorithm = any(re.fullmatch(ALGORITHM, word) for word in self._words)
-        self._names_all = has_algorithm and not has_variable
-        self._rows: Counter[str] = Counter()
-        self._has_public_key = False
-
-    def admit(self, row: Row) -> bool:
-        """Count a row, and return whether the run has printed it."""
-        selectors = _name_selectors(row.name)
-        requests = sum(word in selectors for word in self._words)
-        if self._run.children and not self._run.has_results and not requests:
-            self._names_all = False  # the processes are those of another command
-        self._rows[row.name] += 1
-        self._has_public_key |= row.is_public_key
-        if selectors.intersection(self._rival_words) or (self._names_all and not requests):
-            return False
-        if self._run.is_repeated:
-            return bool(requests) or not self._run.is_interrupted
-        tables = 2 if re.fullmatch(r"rsa\d+", row.name) else 1  # as a KEM and as a signature
-        if self._rows[row.name] > tables * max(requests, 1):
-            return False
-        is_in_order = row.is_public_key or not self._has_public_key
-        return bool(requests) or (is_in_order and not self._run.is_interrupted)
-
-
 class _Reader:
     def __init__(self, file: str):
         self._file = file
-        self._line = 1
-        self._run = _Run()
-        self._next_runs: list[_Run] = []  # of the same command line
-        self._options_ahead = 0  # how often that line still has the option -multi
-        self._loose_multis: list[int] = []  # lines with a `multi` that may apply to any result
-        self._result_line = 0  # of the latest result
-        self._has_doubtful_result = False  # whether such a `multi` could change a result
-        self._unanswered: list[_Run] = []  # the commands without output directly before this one
-        self._loop = (0, "", "")  # the line, variable and values of the latest `for`
-        self._stray_result: Mismatch | None = None  # the first that may not be of its -multi
+        self._runs = Runs(file)
         self._rows: list[Row] = []
         self._library = ""
         self._timings: dict[Operation, list[Timing]] = {}
@@ -230,18 +133,18 @@ class _Reader:
     def read(self, text: str) -> SpeedOutput:
         took = rf"[^:\n]{{0,40}}? in ({NUMBER})s"
         readers: dict[str, Callable[..., None]] = {
-            rf"{COMMAND}((?:{CONTINUATION}|.){{0,4096}})": self._read_command,
-            MULTI: self._read_multi,
-            r"\bfor (\w+) in ([^;\n]{1,1000});": self._read_loop,
-            OTHER_TEXT: self._read_other_text,
+            rf"{COMMAND}((?:{CONTINUATION}|.){{0,4096}})": self._runs.read_command,
+            MULTI: self._runs.read_multi,
+            r"\bfor (\w+) in ([^;\n]{1,1000});": self._runs.read_loop,
+            OTHER_TEXT: self._runs.read_other_text,
             ANY_ROW: self._read_any_row,
             r"\+f([2-68]?):\d+:([^:\n]{1,40}):": self._read_any_mr_row,
-            r"\d\.(?:\d\dk|\d{4,6}s)\b": self._read_cell,
-            r"\bdoing \S+ (?:\S+ ){0,6}for \d|\+dtp?:|built on:": self._begin_run,
+            r"\d\.(?:\d\dk|\d{4,6}s)\b": self._runs.read_cell,
+            r"\bdoing \S+ (?:\S+ ){0,6}for \d|\+dtp?:|built on:": self._runs.begin_run,
             r"\b(openssl|libressl|(?<!\w )version:) (\d\.\d{1,2}\.\d{1,2}[a-z]{0,2})\b"
             r"(?= \d+ \w{3} \d{4}|.{0,40}\s+\W{0,9}built on)": self._read_version,
             r"(?m)^\W{0,9}(version:) (3\.\d{1,2}\.\d{1,2}) ?$": self._read_version,
-            r"(?:forked child|got: \S+ from) (\d{1,4})": self._read_child,
+            r"(?:forked child|got: \S+ from) (\d{1,4})": self._runs.read_child,
             r"\+(?:dt|f:\d+):(?!evp)([^:\n]{1,40}):": self._read_algorithm,
             rf"\btype((?:\s{COUNT} ?bytes)+)": self._read_blocks,
             rf"\+h((?::{COUNT})+)": self._read_mr_blocks,
@@ -260,22 +163,10 @@ class _Reader:
         matches = [match for pattern in readers for match in re.finditer(pattern, text)]
         position = 0
         for match in sorted(matches, key=lambda match: match.start()):
-            self._line += text.count("\n", position, match.start())
+            self._runs.line += text.count("\n", position, match.start())
             position = match.start()
             readers[match.re.pattern](*match.groups(""))
-        self._end_command(_Run())
-        if self._loose_multis and self._has_doubtful_result:
-            raise Mismatch(
-                "each result directly below its command, because the text has 'multi'",
-                "a result that may be the sum of several processes",
-                hint="write its command above each output, as in 'openssl speed -multi 4 rsa2048', "
-                "and delete any other 'multi'",
-                file=self._file,
-                line=min(self._loose_multis),
-                is_quoted=False,
-            )
-        if self._stray_result:
-            raise self._stray_result
+        self._runs.finish()
         used_lines = {timing.line for timings in self._timings.values() for timing in timings}
         ignored = [row for row in self._rows if row.line not in used_lines]
         if not self._timings:
@@ -295,91 +186,25 @@ class _Reader:
         warnings = [f"{self._file}:{line}: {text}" for text, line in self._warnings.items()]
         return SpeedOutput(timings, self._library, warnings, ignored)
 
-    def _read_command(self, rest: str) -> None:
-        rest = re.sub(CONTINUATION, " ", rest)
-        commands = re.split(COMMAND, rest)
-        runs = [_Run(re.split(r";|&&| #", command)[0], self._line) for command in commands]
-        runs[-1].is_repeated = len(runs) == 1 and bool(re.search(r"; ?done\b", rest))
-        loop_line, variable, values = self._loop
-        for run in runs:
-            run.selection = re.sub(rf"{OPTION}multi[ =]*\S*", "", run.arguments)
-            if loop_line == self._line:
-                run.selection = re.sub(rf"\$\{{?{variable}\b", lambda _: values, run.selection)
-        if self._run.has_output or self._run.has_results:
-            self._unanswered = []
-        else:
-            self._unanswered = [*self._unanswered[-MOST_UNANSWERED:], self._run, *self._next_runs]
-        self._end_command(runs[0])
-        self._run, *self._next_runs = runs
-        self._options_ahead = sum(len(re.findall(OPTION + MULTI, run.arguments)) for run in runs)
-
-    def _end_command(self, following: _Run) -> None:
-        """Note each -multi that has no results, unless the next command repeats it."""
-        for run in (self._run, *self._next_runs):
-            if not run.has_results and run.option("multi") not in (None, following.option("multi")):
-                self._loose_multis.append(run.line)
-
-    def _read_multi(self) -> None:
-        if self._options_ahead:
-            self._options_ahead -= 1
-        else:
-            self._loose_multis.append(self._line)
-
-    def _read_loop(self, variable: str, values: str) -> None:
-        self._loop = (self._line, variable, values)
-
-    def _read_other_text(self) -> None:
-        self._run.is_interrupted = self._run.has_results
-
     def _read_any_row(self, name: str, has_seconds: str) -> None:
-        self._rows.append(Row(name, self._line, bool(has_seconds)))
+        self._rows.append(Row(name, self._runs.line, bool(has_seconds)))
 
     def _read_any_mr_row(self, table: str, name_or_bits: str) -> None:
         name = f"{MR_TABLES[table]} {name_or_bits} bits" if table else name_or_bits
-        self._rows.append(Row(name, self._line, bool(table)))
-
-    def _read_cell(self) -> None:
-        """Handle a result of any algorithm, even of one that no profile has."""
-        self._run.has_results = True
-        self._result_line = self._line
-
-    def _begin_run(self) -> None:
-        """Handle text that precedes a run's results."""
-        ended = self._run
-        if ended.has_results:
-            self._unanswered = []
-            if self._next_runs:
-                self._run = self._next_runs.pop(0)
-            elif ended.is_repeated:
-                self._run = _Run(ended.arguments, ended.line, is_repeated=True)
-                self._run.selection = ended.selection
-            else:
-                self._run = _Run()
-                # The command may have run again, unless it shows its processes each time.
-                if ended.option("multi") is not None and not ended.children:
-                    self._run.follows_multi = ended.line
-        self._run.has_output = True
+        self._rows.append(Row(name, self._runs.line, bool(table)))
 
     def _read_version(self, product: str, version: str) -> None:
-        self._begin_run()
+        self._runs.begin_run()
         self._library = f"{'LibreSSL' if product == 'libressl' else 'OpenSSL'} {version}"
 
-    def _read_child(self, number: str) -> None:
-        self._begin_run()
-        self._run.children = max(self._run.children, int(number) + 1)
-        self._run.first_child_line = self._run.first_child_line or self._line
-        # This output explains the word since the latest result.
-        while self._loose_multis and self._loose_multis[-1] > self._result_line:
-            self._loose_multis.pop()
-
     def _read_algorithm(self, name: str) -> None:
-        self._run.algorithm = name
+        self._runs.current.algorithm = name
 
     def _read_blocks(self, sizes: str) -> None:
-        self._run.blocks = [int(size) for size in re.findall(COUNT, sizes)]
+        self._runs.current.blocks = [int(size) for size in re.findall(COUNT, sizes)]
 
     def _read_mr_blocks(self, sizes: str) -> None:
-        self._begin_run()
+        self._runs.begin_run()
         self._read_blocks(sizes)
 
     def _read_bulk_row(self, name: str, row: str) -> None:
@@ -470,70 +295,40 @@ class _Reader:
         """Return the number of processes whose sum a result is, and its rank."""
         if is_of_child:
             return 1, Rank.PROCESS
-        multi = self._run.option("multi")
-        processes = max(self._run.children, int(multi) if multi and multi.isdecimal() else 0)
-        if multi is not None and not processes:
-            raise Mismatch(
-                "the number of processes after -multi",
-                shortened(self._run.arguments.strip(), 60),
-                hint="write the number in, as in '-multi 4'",
-                file=self._file,
-                line=self._run.line,
-            )
-        if processes:
-            self._check_sum(Row(name, self._line, is_public_key))
-        self._read_cell()
-        if processes:
-            if not self._run.children and self._loose_multis:
-                self._has_doubtful_result |= self._loose_multis[-1] > self._run.line
-            return processes, Rank.SUM
-        self._has_doubtful_result = True
-        if self._run.follows_multi:
-            self._loose_multis.append(self._run.follows_multi)
-        return 1, Rank.RESULT
-
-    def _check_sum(self, row: Row) -> None:
-        run = self._run
-        run.sums = run.sums or _Sums(run, [*self._unanswered, *self._next_runs])
-        if run.sums.admit(row) or self._stray_result:
-            return
-        start = run.first_child_line if run.option("multi") is None else run.line
-        self._stray_result = Mismatch(
-            f"a result of the run with -multi in line {start}",
-            f"one for {row.name} that may be of another run",
-            hint="write its own command directly above each output",
-            file=self._file,
-            line=row.line,
-            is_quoted=False,
-        )
+        processes = self._runs.count_processes(Row(name, self._runs.line, is_public_key))
+        return (processes, Rank.SUM) if processes else (1, Rank.RESULT)
 
     def _name_bulk(self, name: str) -> Operation | None:
-        chosen = self._run.option("evp")
+        chosen = self._runs.current.option("evp")
         if name == "evp":
-            name = chosen or self._run.algorithm
+            name = chosen or self._runs.current.algorithm
         if name == "evp" or not re.fullmatch(BULK, name):
             return None
         if name.startswith("hmac"):
             # The total of -multi has the name of the default digest, whichever was measured.
-            name = self._run.algorithm if self._run.algorithm.startswith("hmac") else name
-            digest = self._run.option("hmac") or name[5:-1]
+            name = (
+                self._runs.current.algorithm
+                if self._runs.current.algorithm.startswith("hmac")
+                else name
+            )
+            digest = self._runs.current.option("hmac") or name[5:-1]
             return Operation("hmac-sha-256") if re.fullmatch(r"sha(2?-)?256", digest) else None
         if name.startswith("sha"):
             return Operation(f"sha-{re.sub(r'^sha(2?-)?', '', name)}")
         is_chosen = not chosen or not re.fullmatch(BULK, chosen) or name[-7:] == chosen[-7:]
-        decrypts = is_chosen and self._run.option("decrypt") is not None
+        decrypts = is_chosen and self._runs.current.option("decrypt") is not None
         return Operation(f"aes-{name[-7:-4]}-{name[-3:]}-{'decrypt' if decrypts else 'encrypt'}")
 
     def _add_throughputs(self, name: str, rates: list[float], is_of_child: bool) -> None:
-        size = self._run.option("bytes") or ""
+        size = self._runs.current.option("bytes") or ""
         implied = [int(size)] if size.isdecimal() else DEFAULT_BLOCKS[: max(5, len(rates))]
-        blocks = self._run.blocks or implied
+        blocks = self._runs.current.blocks or implied
         if 0 in blocks or len(set(blocks)) < len(blocks):
             raise self._refuse("different block sizes above 0", " ".join(map(str, blocks)))
         if len(rates) != len(blocks):
             expected = f"a throughput of {name} for each of {len(blocks)} block sizes"
             raise Mismatch(
-                expected, str(len(rates)), file=self._file, line=self._line, is_quoted=False
+                expected, str(len(rates)), file=self._file, line=self._runs.line, is_quoted=False
             )
         processes, rank = self._begin_result(name, is_public_key=False, is_of_child=is_of_child)
         seconds = {block: processes * block * _invert(rate) for block, rate in zip(blocks, rates)}
@@ -543,7 +338,7 @@ class _Reader:
         # A failed or disabled algorithm has the rate 0.
         seconds = {block: time for block, time in seconds.items() if 0 < time < math.inf}
         if operation and seconds and (operation.bits in RSA_BITS or "rsa" not in operation.name):
-            self._timings.setdefault(operation, []).append(Timing(seconds, self._line, rank))
+            self._timings.setdefault(operation, []).append(Timing(seconds, self._runs.line, rank))
 
     def _choose(self) -> dict[Operation, Timing]:
         """Return the last timing of the highest rank for each operation."""
@@ -574,42 +369,16 @@ class _Reader:
         return chosen
 
     def _warn(self, text: str, line: int = 0) -> None:
-        self._warnings.setdefault(text, line or self._line)
+        self._warnings.setdefault(text, line or self._runs.line)
 
     def _refuse(self, expected: str, value: str) -> Mismatch:
-        return Mismatch(expected, shortened(value.strip(), 60), file=self._file, line=self._line)
+        return Mismatch(
+            expected, shortened(value.strip(), 60), file=self._file, line=self._runs.line
+        )
 
 
 def _invert(rate: float) -> float:
     return 1 / rate if rate else math.inf
-
-
-def _simplify(word: str) -> str:
-    """Return one spelling for the names of an algorithm, such as sha256 for sha2-256."""
-    return re.sub(r"^id-|(?<=^sha)2-|[ -]|\.$", "", word)
-
-
-def _name_selectors(row: str) -> set[str]:
-    """Return the words of a command, as _simplify writes them, that make it print a row."""
-    name = _simplify(row)
-    if name.startswith("hmac"):
-        return {"hmac"}
-    if name.startswith("sha"):
-        return {name, "sha"}
-    if name.startswith("aes"):
-        return {name, name.removesuffix("cbc"), "aes"} if name.endswith("cbc") else {name}
-    if name.startswith("ecdsa"):
-        return {"ecdsap256", "ecdsa"}
-    if name.startswith("ecdh"):
-        return {"ecdhx25519" if "x25519" in name else "ecdhp256", "ecdh"}
-    if name.startswith("eddsa"):
-        return {"ed25519", "eddsa"}
-    selectors = {re.sub("bits?$", "", name)}
-    if name.startswith("rsa"):
-        selectors.add("rsa")
-    if re.fullmatch(NAMED, row):
-        selectors |= {"kemalgorithms", "signaturealgorithms"}
-    return selectors
 
 
 def _name_columns(row: str, count: int) -> list[Operation | None]:
