@@ -157,7 +157,7 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
         try:
             changed = check_same(folder, inputs.scenario_yaml, inputs=inputs)
         except OtherResults:
-            former, changed = _import_as_released(folder, scenario)
+            former, changed = stored.with_former_broker(scenario, (_facts_of(folder) or {}).get("written"))
             changed.update(check_same(folder, former.to_yaml(), inputs=Inputs(former.to_yaml())))
         text = (folder / "scenario.yaml").read_text(encoding="utf-8") if changed else ""
         text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
@@ -187,23 +187,6 @@ def _with_defaults_of_stages(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
     for key, (there, _) in found.defaults.items():
         older.set(key, yaml_text(there))
     return older, found.defaults
-
-
-def _import_as_released(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
-    """Return a scenario whose mosquitto.conf is read as up to 1.1.0, and the keys that this takes, there and here.
-
-    Those releases read it as mosquitto 2.0.11 does, and applied set_tcp_nodelay to the clients too.
-    """
-    former, changed = copy.copy(scenario), dict[str, tuple[Any, Any]]()
-    facts = _facts_of(folder) or {}
-    said = {*(facts.get("written") or ()), *scenario.written, *(axis.key for axis in scenario.axes)}
-    today = stored.settings_in(scenario.to_yaml())
-    values = {"mqtt.mosquitto": "2.0.11", **({"mqtt.noDelay": True} if today.get("mqtt.brokerNoDelay") else {})}
-    for key, value in values.items():
-        if "mqtt.config" in scenario.written and key not in said:
-            former.set(key, yaml_text(value))
-            changed[key] = (value, today.get(key))
-    return former, changed
 
 
 def _vary_by_point(folder: Path, keys: Iterable[str]) -> set[str]:

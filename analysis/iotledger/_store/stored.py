@@ -11,6 +11,7 @@ default has changed since.
 from __future__ import annotations
 
 import contextlib
+import copy
 import json
 import re
 from dataclasses import dataclass, field
@@ -58,6 +59,24 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
         kind = found.defaults if is_default else found.said
         kind[key] = (old.get(key), new.get(key))
     return found
+
+
+def with_former_broker(scenario: Any, written: Collection[str] | None) -> tuple[Any, Pairs]:
+    """Return a scenario whose mosquitto.conf is read as up to 1.1.0, and the keys that this takes, there and here.
+
+    Those releases read it as their default broker does, and applied set_tcp_nodelay to the clients too.
+    @param scenario compiled, as `iotledger._core.Scenario` @param written see `compare`
+    """
+    former, changed = copy.copy(scenario), dict[str, tuple[Any, Any]]()
+    said = {*(written or ()), *scenario.written, *(axis.key for axis in scenario.axes)}
+    today = settings_in(scenario.to_yaml())
+    release = next(iter(_row("mqtt.mosquitto")[0]))
+    values = {"mqtt.mosquitto": release, **({"mqtt.noDelay": True} if today.get("mqtt.brokerNoDelay") else {})}
+    for key, value in values.items():
+        if "mqtt.config" in scenario.written and key not in said:
+            former.set(key, yaml_text(value))
+            changed[key] = (value, today.get(key))
+    return former, changed
 
 
 def _came_later(key: str, there: Mapping[str, Any], old: Mapping[str, Any], new: Mapping[str, Any]) -> bool:
