@@ -6,6 +6,7 @@
 import pytest
 
 import iotledger as il
+from iotledger._base.places import DRIVER
 from iotledger.reproduce import generated, transfers
 
 RECORDED = transfers.read_recorded()
@@ -90,3 +91,9 @@ def test_the_levels_agree_on_generated_scenarios():
 
     assert (errors <= 5).sum() >= 90
     assert (errors <= 20).all()
+
+
+def test_the_manuals_large_transfer_takes_as_long_as_between_two_real_machines():
+    result = il.sweep(il.Scenario.load(DRIVER.parent / "bench" / "large-transfer.yaml"), jobs=1)
+
+    assert list(result.telemetry["to_broker_s"].between(0.98, 1.27)) == [True, True]
