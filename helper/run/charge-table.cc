@@ -167,7 +167,7 @@ ChargeTable::GetWarnings() const
         reason.append(" costs that are unknown for ").append(profile);
         reason.append(", and were ").append(substitute);
         warnings.push_back(Diagnostic::Because(
-            DiagnosticCode::UNSUITABLE_PROFILE,
+            DiagnosticCode::UNKNOWN_COSTS,
             {},
             "hosts." + host + ".profile",
             reason,

@@ -33,11 +33,10 @@ def of_unknown_costs(facts: Mapping[str, Any]) -> list[str]:
 
     @param facts a manifest, or the statistics of a run
     """
-    # A warning about the scenario has a place, and the study has issued it before its runs.
     return [
         line
         for line, diagnostic in zip(facts.get("warnings", ()), facts.get("diagnostics", ()))
-        if diagnostic["code"] == "unsuitable-profile" and not diagnostic.get("file")
+        if diagnostic["code"] == "unknown-costs"
     ]
 
 

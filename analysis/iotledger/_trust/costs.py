@@ -37,8 +37,8 @@ WEIGHTS = {
 }  # of a cost that is within its range
 OTHER = 1.6  # the same for any other kind
 ESTIMATES = 2.0  # of a host profile with estimates in use
-UNKNOWN = 2.5  # of a profile that says nothing of itself
-NOT_MEASURED = math.inf  # of a host profile with unknown costs in use
+UNDESCRIBED = 2.5  # of a profile that says nothing of itself
+UNKNOWN = math.inf  # of a host profile with unknown costs in use
 SCALED = ON_BOARD = 3.0  # of a speed or a factor other than 1, and of a server's costs on a board
 REPEATED = 1.4  # of a host's speed where the costs of its program already name it
 
@@ -64,9 +64,9 @@ class Use:
         is_known = bool(self.facts and self.facts.keys() & {"measured", "machine"})
         return max(
             [
-                WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN,
+                WEIGHTS.get(self.kind, OTHER) if is_known else UNDESCRIBED,
                 ESTIMATES if self.estimated else 0.0,
-                NOT_MEASURED if self.unknown else 0.0,
+                UNKNOWN if self.unknown else 0.0,
                 *(departure.weight for departure in self.departures),
             ]
         )

@@ -55,6 +55,11 @@ class Cost:
     """The operations in use whose cost is unknown, each with where its time comes from, such as
     `taken from raspberry-pi-4`. They are also in `estimated`."""
 
+    @property
+    def unknown_origins(self) -> str:
+        """Where the times of all unknown costs come from, as one phrase."""
+        return listed(sorted(set(self.unknown.values())))
+
 
 class Remark(NamedTuple):
     """What there is to say of one assumption."""
@@ -104,14 +109,14 @@ def of_windows(windows: Sequence[Window]) -> list[Remark]:
 
 
 def _of_window(window: Window, is_alone: bool) -> Remark:
-    releases, key = listed(window.releases), listed(window.keys, "or")
+    releases, key = listed(window.releases), listed(window.keys)
     if window.is_exceeded:
         versions = [f"mosquitto {releases} exceeded {key}; see mqtt.mosquitto."]
         if is_alone:
             versions = [
                 f"This rests on mosquitto {releases}, which exceeded {key}; see mqtt.mosquitto."
             ]
-        brief = f"{key} was exceeded"
+        brief = f"{key} {'was' if len(window.keys) == 1 else 'were'} exceeded"
     else:
         keys = listed([*window.keys, "mqtt.mosquitto"])
         versions = [f"The in-flight limit of mosquitto {releases} held messages back; see {keys}."]
@@ -124,7 +129,7 @@ def _of_window(window: Window, is_alone: bool) -> Remark:
 def of_unknown(cost: Cost) -> Remark:
     """Return the remark about the unknown costs of a host profile, whose share is unknown too."""
     lead = f"{capital(cost.title)} has unknown costs"
-    origins = listed(sorted(set(cost.unknown.values())))
+    origins = cost.unknown_origins
     versions = [
         f"{lead} for {_some(list(cost.unknown), most)}, {origins}."
         for most in range(MOST_NAMED, 0, -1)

@@ -206,8 +206,7 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
         elif "range" in measured:
             here.append("Within the measured range.")
         if cost.unknown:
-            origins = listed(sorted(set(cost.unknown.values())))
-            here.append(f"Unknown, and {origins}: {', '.join(cost.unknown)}.")
+            here.append(f"Unknown, and {cost.unknown_origins}: {', '.join(cost.unknown)}.")
         if estimated := [name for name in cost.estimated if name not in cost.unknown]:
             here.append(f"Estimates: {', '.join(estimated)}.")
         if cost.partly_estimated:

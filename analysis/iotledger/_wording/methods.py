@@ -194,6 +194,6 @@ def _tell_cost(cost: Cost) -> str:
     if cost.basis.startswith("estimated") and not cost.error:
         sentence += "; it is not validated"
     if cost.unknown:
-        origins = listed(sorted(set(cost.unknown.values())))
-        sentence += f". Its costs of {listed(list(cost.unknown))} are unknown, and were {origins}"
+        operations = listed(list(cost.unknown))
+        sentence += f". Its costs of {operations} are unknown, and were {cost.unknown_origins}"
     return f"{sentence}."

@@ -88,6 +88,8 @@ GetDiagnosticCodes()
             "A sweep varies the seed, although only repetitions are independent draws."},
         {Code::STORED_SWEEP, "stored-sweep",
             "A sweep that an earlier release stored may not give the points that it ran."},
+        {Code::UNKNOWN_COSTS, "unknown-costs",
+            "A run charged costs that were not measured for a host's profile."},
     };
     // clang-format on
     return codes;

@@ -66,6 +66,7 @@ enum class DiagnosticCode : uint8_t
     MISSING_UNIT,
     RELATED_SEEDS,
     STORED_SWEEP,
+    UNKNOWN_COSTS,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger
