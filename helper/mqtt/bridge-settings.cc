@@ -206,6 +206,13 @@ BridgeSettings::FindText(const std::string& field) const
     return fields.FindText(name);
 }
 
+std::string
+BridgeSettings::FindKey(const std::string& field) const
+{
+    const auto [fields, name] = Locate(field);
+    return fields.Find(name) ? fields.GetName(name) : "";
+}
+
 std::vector<MqttBridgeTopic>
 BridgeSettings::ReadRules() const
 {

@@ -42,6 +42,7 @@ class BridgeSettings
     static std::string FindIrregularity(const ScenarioFields& scenario);
 
     std::string FindText(const std::string& field) const; //!< @return empty if it has no value
+    std::string FindKey(const std::string& field) const;  //!< that gives it its value; or empty
     bool IsV5() const;
     void Configure(MqttBridge& bridge) const; //!< with all but its connection and user
     void ListTimers(TimerList& timers) const; //!< its keep-alive and its session's expiry

@@ -7,8 +7,6 @@
 #include "broker-events.h"
 
 #include "ns3/cause-code.h"
-#include "ns3/mqtt-rate-limits.h"
-#include "ns3/pointer.h"
 #include "ns3/trace-handlers.h"
 
 #include <iterator>
@@ -40,7 +38,7 @@ BlameClient(const std::string& clientId, const std::string& reason)
 
 BrokerEvents::BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string node)
     : m_events(events),
-      m_broker(broker),
+      m_windows(broker),
       m_node(std::move(node))
 {
     broker->TraceConnectWithoutContext("Malformed", MakeSink(&BrokerEvents::HandleMalformed, this));
@@ -48,6 +46,12 @@ BrokerEvents::BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string
     broker->TraceConnectWithoutContext("Dropped", MakeSink(&BrokerEvents::HandleDropped, this));
     broker->TraceConnectWithoutContext("Restricted",
                                        MakeSink(&BrokerEvents::HandleRestricted, this));
+}
+
+BrokerWindows&
+BrokerEvents::GetWindows()
+{
+    return m_windows;
 }
 
 void
@@ -160,35 +164,35 @@ BrokerEvents::HandleDropped(const std::string& clientId, const MqttPublish& publ
 }
 
 void
-BrokerEvents::RecordWindow()
+BrokerEvents::RecordWindows()
 {
-    PointerValue attribute;
-    m_broker->GetAttribute("RateLimits", attribute);
-    if (const auto limits = attribute.Get<MqttRateLimits>(); limits && limits->inFlight > 0)
+    if (m_windows.HasQuota())
     {
-        return; // the window is a service's quota, whatever the release
+        return; // the broker stands for a service, whatever the release
     }
-    const auto totals = m_broker->GetTotals();
-    if (totals.heldBack > 0)
+    for (const auto& [key, totals] : m_windows.GetTotals())
     {
-        m_events.Add(m_node,
-                     "window-full",
-                     std::to_string(totals.heldBack) + " held back",
-                     EventFields().Count(totals.heldBack));
-    }
-    if (totals.beyondWindow > 0)
-    {
-        m_events.Add(m_node,
-                     "window-exceeded",
-                     std::to_string(totals.beyondWindow) + " sent beyond the limit",
-                     EventFields().Count(totals.beyondWindow));
+        if (totals.heldBack > 0)
+        {
+            m_events.Add(m_node,
+                         "window-full",
+                         std::to_string(totals.heldBack) + " held back",
+                         EventFields().Count(totals.heldBack).Cause(key));
+        }
+        if (totals.exceeded > 0)
+        {
+            m_events.Add(m_node,
+                         "window-exceeded",
+                         std::to_string(totals.exceeded) + " sent beyond the limit",
+                         EventFields().Count(totals.exceeded).Cause(key));
+        }
     }
 }
 
 void
 BrokerEvents::Finish()
 {
-    RecordWindow();
+    RecordWindows();
     if (m_overflows > 0)
     {
         m_events.Add(m_node,

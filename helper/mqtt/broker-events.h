@@ -7,6 +7,7 @@
 #ifndef BROKER_EVENTS_H
 #define BROKER_EVENTS_H
 
+#include "ns3/broker-windows.h"
 #include "ns3/event-log.h"
 #include "ns3/listen-backlog.h"
 #include "ns3/mqtt-bridge.h"
@@ -38,6 +39,8 @@ class BrokerEvents
     /// @param node name of the broker's node
     BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string node);
 
+    BrokerWindows& GetWindows(); //!< which the events of the in-flight limits name
+
     void Watch(Ptr<ListenBacklog> backlog); //!< the broker's; its overflows have one row at the end
 
     /// Also reports the messages for which the queue of the bridge to @p remote has no room.
@@ -57,10 +60,10 @@ class BrokerEvents
                           uint64_t count);
     void HandleDropped(const std::string& clientId, const MqttPublish& publish);
 
-    void RecordWindow();
+    void RecordWindows();
 
     EventLog& m_events;
-    Ptr<MqttBroker> m_broker;
+    BrokerWindows m_windows;
     std::string m_node;
     std::map<std::string, uint64_t> m_dropped; //!< messages, by client
     uint64_t m_overflows{0};                   //!< segments that the backlog has dropped

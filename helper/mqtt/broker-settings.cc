@@ -7,6 +7,7 @@
 #include "broker-settings.h"
 
 #include "ns3/boolean.h"
+#include "ns3/broker-windows.h"
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client-session.h"
 #include "ns3/pointer.h"
@@ -56,6 +57,20 @@ BrokerSettings::GetReceiveMaximum(const ScenarioPoint& point)
 {
     const uint64_t window = point.GetCount("mqtt.maxInflightMessages"); // src/send_connack.c
     return window == 0 ? UINT16_MAX : std::min<uint64_t>(window, UINT16_MAX);
+}
+
+BrokerSettings::Window
+BrokerSettings::GetWindow(const std::string& broker) const
+{
+    if (const auto quotas = GetRateLimits(broker); quotas && quotas->inFlight > 0)
+    {
+        return {quotas->inFlight, BrokerWindows::QUOTA};
+    }
+    if (!IsConfigured(broker))
+    {
+        return {MqttServerLimits().receiveMaximum, BrokerWindows::UNCONFIGURED};
+    }
+    return {GetReceiveMaximum(m_point), BrokerWindows::MESSAGES};
 }
 
 bool

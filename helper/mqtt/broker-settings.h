@@ -47,6 +47,15 @@ class BrokerSettings
 
     static uint16_t GetReceiveMaximum(const ScenarioPoint& point); //!< of a configured broker
 
+    /// A broker's limit on the messages in flight, which is also its Receive Maximum.
+    struct Window
+    {
+        uint16_t messages;
+        const char* key; //!< that sets it: see BrokerWindows
+    };
+
+    Window GetWindow(const std::string& broker) const;
+
     const MqttAccounts accounts;
     const RateLimitSettings rateLimit;
 

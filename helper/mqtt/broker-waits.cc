@@ -12,7 +12,10 @@ namespace iotledger
 {
 
 void
-WatchBrokerWaits(WaitRecorder& waits, Ptr<const MqttBroker> broker, const std::string& name)
+WatchBrokerWaits(WaitRecorder& waits,
+                 Ptr<const MqttBroker> broker,
+                 const std::string& name,
+                 const BrokerWindows* windows)
 {
     const auto watch =
         [&](const char* kind, const char* key, QueueTotals MqttBrokerTotals::*queue) {
@@ -20,8 +23,15 @@ WatchBrokerWaits(WaitRecorder& waits, Ptr<const MqttBroker> broker, const std::s
         };
     watch("inbox", WaitRecorder::SPEED, &MqttBrokerTotals::inbox);
     watch("fan-out", WaitRecorder::SPEED, &MqttBrokerTotals::fanOut);
-    watch("outbox", "mqtt.maxInflightMessages", &MqttBrokerTotals::outbox);
     watch("offline", "", &MqttBrokerTotals::offline);
+
+    const BrokerWindows keys = windows ? *windows : BrokerWindows(broker);
+    for (const auto& [key, totals] : keys.GetTotals())
+    {
+        waits.Watch("outbox", name, "broker", BrokerWindows::GetRelief(key), [keys, key = key] {
+            return keys.GetTotals().at(key).outbox;
+        });
+    }
 
     const auto watchLimit = [&](const char* key, MqttRestriction delay) {
         waits.Watch("throttle", name, "broker", key, [=] {

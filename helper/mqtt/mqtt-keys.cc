@@ -296,13 +296,18 @@ DescribeMqtt()
             "clients were dropped. The event is written at the end of the run.", {
             {"count", "Number of segments dropped."}}},
         {"window-full",
-            "The broker's in-flight limit (mqtt.maxInflightMessages) held messages back from "
-            "connected clients or bridges. The event is written at the end of the run.", {
-            {"count", "Number of messages. One that still waits at a reconnect counts again."}}},
+            "An in-flight limit held a broker's messages back from connected clients or bridges. "
+            "The event is written at the end of the run, once for each key.", {
+            {"count", "Number of messages. One that still waits at a reconnect counts again."},
+            {"cause",
+                "The key that sets the limit, such as mqtt.maxInflightMessages, or "
+                "mqtt.configuredBrokers for the default of a broker that it does not select. Empty "
+                "for a Receive Maximum that no key sets."}}},
         {"window-exceeded",
             "The broker sent messages beyond its in-flight limit, as mosquitto does before 2.0.13 "
             "(mqtt.mosquitto). The event is written at the end of the run.", {
-            {"count", "Number of messages."}}},
+            {"count", "Number of messages."},
+            {"cause", "The key that sets the limit, as for window-full."}}},
     };
     // clang-format on
     const auto ofBridges = DescribeBridgeKeys();

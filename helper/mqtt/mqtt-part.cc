@@ -58,7 +58,7 @@ WatchWindow(LoadRecorder& load,
             Ptr<const MqttClient> client,
             const std::string& node,
             const std::string& role,
-            const char* key)
+            const std::string& key)
 {
     load.GetWaits().Watch("window", node, role, key, [client] {
         return client->GetWindowTotals();
@@ -66,6 +66,57 @@ WatchWindow(LoadRecorder& load,
     load.WatchLoad("window", node, role, [client] {
         return ResourceLoad{Time(), client->GetWindowWait()};
     });
+}
+
+/// @return for each broker, the key that relieves the window of its clients' own messages.
+std::vector<std::string>
+ListClientWindowKeys(const ScenarioPoint& scenario,
+                     const BrokerSettings& settings,
+                     const MqttNetwork& mqtt)
+{
+    const auto& outline = scenario.Get<ScenarioOutline>().mqtt;
+    std::vector<std::string> keys;
+    for (const auto& broker : mqtt.GetBrokers())
+    {
+        const auto window = settings.GetWindow(broker.environment.name);
+        // MQTT 3.1.1 has no Receive Maximum.
+        const bool isBrokers =
+            outline && outline->protocolVersion == 5 && outline->sendMaximum >= window.messages;
+        keys.push_back(isBrokers ? BrokerWindows::GetRelief(window.key) : "mqtt.sendMaximum");
+    }
+    return keys;
+}
+
+/// Sets the keys of the broker @p number's own limit, and of its bridges in both directions.
+void
+SetWindowKeys(BrokerWindows& keys,
+              std::size_t number,
+              const ScenarioPoint& scenario,
+              const BrokerSettings& settings,
+              const MqttNetwork& mqtt)
+{
+    const auto& brokers = mqtt.GetBrokers();
+    const auto& name = brokers[number].environment.name;
+    keys.Set({MqttWindowLimit::MESSAGES, ""}, settings.GetWindow(name).key);
+    const auto& layout = mqtt.GetBridgeLayout();
+    const auto bridges = BridgeSettings::List(scenario);
+    for (std::size_t index = 0; layout.bridged > 0 && index < layout.bridges.size(); ++index)
+    {
+        const auto& bridge = layout.bridges[index];
+        const auto& remote = brokers[bridge.remote].environment.name;
+        keys.Set({MqttWindowLimit::REMOTE, remote}, settings.GetWindow(remote).key);
+        auto chosen = bridges[index].FindKey("receiveMaximum");
+        if (const auto list = chosen.find("[]"); list != std::string::npos)
+        {
+            chosen.insert(list + 1, std::to_string(index));
+        }
+        for (uint32_t bridged = 1; bridge.remote == number && bridged <= layout.bridged; ++bridged)
+        {
+            const auto& local = brokers[bridged].environment.name;
+            keys.Set({MqttWindowLimit::CLIENT, bridge.GetClientId(local)},
+                     chosen.empty() ? settings.GetWindow(local).key : chosen);
+        }
+    }
 }
 
 } // namespace
@@ -187,14 +238,12 @@ MqttPart::Install(int64_t stream)
     }
     const auto& outline = m_network.scenario.Get<ScenarioOutline>().mqtt;
     const bool hasWindows = !outline || outline->mayAcknowledge;
-    // MQTT 3.1.1 has no Receive Maximum.
-    const bool isBrokers = outline && outline->protocolVersion == 5 &&
-                           outline->sendMaximum >= outline->receiveMaximum;
-    const char* key = isBrokers ? "mqtt.protocolVersion" : "mqtt.sendMaximum";
-    m_mqtt->SetClientWatcher([this, hasWindows, key](auto& client, const auto& environment) {
+    const auto keys = ListClientWindowKeys(m_network.scenario, *m_settings, *m_mqtt);
+    m_mqtt->SetClientWatcher([this, hasWindows, keys](auto& client, const auto& environment) {
         if (const auto* group =
                 hasWindows ? m_network.description->Find(environment.name) : nullptr)
         {
+            const auto& key = keys[environment.broker];
             WatchWindow(m_network.load, &client, environment.name, group->set->role, key);
             WatchConnectionWaits(m_network.load.GetWaits(),
                                  client,
@@ -429,7 +478,9 @@ MqttPart::Watch(std::size_t number)
     };
     source.isSampled = true;
     m_network.resources->Watch(source);
-    WatchBrokerWaits(m_network.load.GetWaits(), broker.program, environment.name);
+    auto& windows = m_events.back()->GetWindows();
+    SetWindowKeys(windows, number, m_network.scenario, *m_settings, *m_mqtt);
+    WatchBrokerWaits(m_network.load.GetWaits(), broker.program, environment.name, &windows);
     m_network.load.Watch("inbox", environment.name, "broker", [program = broker.program] {
         return program->GetInboxWait();
     });

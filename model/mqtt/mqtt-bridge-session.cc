@@ -199,11 +199,9 @@ MqttBridgeSession::Open(const Ptr<MessageChannel>& channel,
     const auto& release = m_limits.release;
     if (uint32_t window = connack.properties.GetNumber(MqttPropertyId::RECEIVE_MAXIMUM, 0))
     {
-        if (!release.deviates && m_limits.outbox.inFlight != 0)
-        {
-            window = std::min(window, m_limits.outbox.inFlight);
-        }
-        m_receiveMaximum = window;
+        const uint32_t own = m_limits.outbox.inFlight;
+        m_isOwnWindow = !release.deviates && own != 0 && own < window;
+        m_receiveMaximum = m_isOwnWindow ? own : window;
         session.outbox.SetReceiveMaximum(m_receiveMaximum);
     }
     if (version == MqttVersion::V5_0 &&
@@ -275,6 +273,12 @@ QueueTotals&
 MqttBridgeSession::GetWindowTotals()
 {
     return m_windowTotals;
+}
+
+const std::string*
+MqttBridgeSession::FindLimitingRemote() const
+{
+    return m_receiveMaximum && !m_isOwnWindow ? &m_bridge.remoteName : nullptr;
 }
 
 std::optional<MqttPublish>

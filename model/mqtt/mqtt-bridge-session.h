@@ -69,6 +69,9 @@ class MqttBridgeSession
     Ptr<MqttCopy> Observe(const MqttPublish& publish, uint8_t qos) const; //!< an outgoing copy
     QueueTotals& GetWindowTotals();
 
+    /// @return the remote broker's name if its Receive Maximum is the window; otherwise null.
+    const std::string* FindLimitingRemote() const;
+
     /// @return a message as the remote broker gets it; nothing if that would not take it.
     std::optional<MqttPublish> Export(MqttPublish publish) const;
 
@@ -95,6 +98,7 @@ class MqttBridgeSession
     bool m_mayRetain{true};
     bool m_usesVia{false};
     std::optional<uint16_t> m_receiveMaximum; //!< of the remote broker
+    bool m_isOwnWindow{false};                //!< the local broker's limit has lowered it
     std::deque<Ptr<MqttCopy>> m_unread;       //!< an observer's, of packets that the broker has
 };
 

@@ -25,6 +25,42 @@ namespace iotledger
 namespace
 {
 
+/// @return what limits the number of a session's messages in flight.
+MqttWindow
+GetCountWindow(const MqttSession& session)
+{
+    if (const auto* remote = session.bridge ? session.bridge->FindLimitingRemote() : nullptr)
+    {
+        return {MqttWindowLimit::REMOTE, *remote};
+    }
+    if (!session.bridge && session.outbox.HasReceiveMaximum())
+    {
+        return {MqttWindowLimit::CLIENT, session.clientId};
+    }
+    return {MqttWindowLimit::MESSAGES, std::string()};
+}
+
+MqttWindow
+GetLimitingWindow(const MqttSession& session)
+{
+    return session.outbox.IsLimitedByBytes() ? MqttWindow(MqttWindowLimit::BYTES, "")
+                                             : GetCountWindow(session);
+}
+
+} // namespace
+
+MqttWindowTotals&
+MqttWindowTotals::operator+=(const MqttWindowTotals& other)
+{
+    outbox += other.outbox;
+    heldBack += other.heldBack;
+    exceeded += other.exceeded;
+    return *this;
+}
+
+namespace
+{
+
 /// Gives @p publish the properties of a delivery, in the order of mosquitto 2.0.11: Subscription
 /// Identifiers first, the rest of the Message Expiry Interval [MQTT-3.3.2-6] last.
 void
@@ -130,9 +166,11 @@ MqttDeliveryQueue::AddWaiting(const MqttConnection& to)
         if (next->qos > 0)
         {
             const int64_t since = std::max(next->offered, to.accepted);
-            GetWindowTotals(*to.session).Add(DirectSimulator::GetSteps() - since);
-            const bool isKept = m_sessions.GetLimits().outbox.keepsWindow;
-            m_totals.beyondWindow += !isKept && to.session->outbox.ExceedsWindow() ? 1 : 0;
+            CountWait(*to.session, DirectSimulator::GetSteps() - since);
+            if (!m_sessions.GetLimits().outbox.keepsWindow && to.session->outbox.ExceedsWindow())
+            {
+                ++m_totals.windows[GetCountWindow(*to.session)].exceeded;
+            }
         }
         Add(to.session->id, std::move(*next));
     }
@@ -333,11 +371,11 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
     if (session.outbox.GetQueueLength() > queued)
     {
         m_sessions.NoteChange();
-        m_totals.heldBack += connection ? 1 : 0;
+        CountHeldBack(session, connection ? 1 : 0);
     }
     else if (verdict == Verdict::SEND && delivery.qos > 0)
     {
-        ++GetWindowTotals(session).arrivals;
+        CountWait(session, 0);
     }
     return verdict == Verdict::SEND;
 }
@@ -349,10 +387,25 @@ MqttDeliveryQueue::Drop(const MqttSession& session, const MqttMessage& message) 
                    : m_handlers.dropped(session.clientId, message);
 }
 
-QueueTotals&
-MqttDeliveryQueue::GetWindowTotals(const MqttSession& session)
+void
+MqttDeliveryQueue::CountHeldBack(const MqttSession& session, std::size_t deliveries)
 {
-    return session.bridge ? session.bridge->GetWindowTotals() : m_totals.outbox;
+    if (deliveries > 0)
+    {
+        m_totals.windows[GetLimitingWindow(session)].heldBack += deliveries;
+    }
+}
+
+void
+MqttDeliveryQueue::CountWait(const MqttSession& session, int64_t steps)
+{
+    if (session.bridge)
+    {
+        session.bridge->GetWindowTotals().Add(steps);
+        return;
+    }
+    m_totals.outbox.Add(steps);
+    m_totals.windows[GetLimitingWindow(session)].outbox.Add(steps);
 }
 
 /// Has another member get a message of a shared subscription that was not sent. @return whether one

@@ -15,7 +15,10 @@
 #include <cstddef>
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -39,6 +42,28 @@ struct MqttRecipient
     std::optional<uint8_t> fallbackQos{};
 };
 
+/// What limits the messages that a broker has in flight to a receiver. @ingroup iot-ledger
+enum class MqttWindowLimit
+{
+    MESSAGES, //!< the broker's own limit on their number
+    BYTES,    //!< its limit on their payloads
+    CLIENT,   //!< the Receive Maximum of a client
+    REMOTE,   //!< the Receive Maximum of a bridge's remote broker
+};
+
+/// A limit, with the id of its client or the name of its remote broker. @ingroup iot-ledger
+using MqttWindow = std::pair<MqttWindowLimit, std::string>;
+
+/// What one MqttWindow did to a broker's deliveries. @ingroup iot-ledger
+struct MqttWindowTotals
+{
+    QueueTotals outbox;   //!< its part of MqttBrokerTotals::outbox
+    uint64_t heldBack{0}; //!< deliveries to a connected client or bridge that found it full
+    uint64_t exceeded{0}; //!< deliveries that were sent although it was full
+
+    MqttWindowTotals& operator+=(const MqttWindowTotals& other);
+};
+
 /// The queues of a broker, or of one of its event loops. @ingroup iot-ledger
 struct MqttBrokerTotals
 {
@@ -46,8 +71,7 @@ struct MqttBrokerTotals
     QueueTotals fanOut; //!< deliveries, behind other deliveries
     QueueTotals outbox; //!< deliveries of QoS 1 and 2, for the window of a connected client
     QueueTotals offline; //!< deliveries to a session without a connection, until it has one
-    uint64_t heldBack{0};     //!< deliveries that found the window of a connected receiver full
-    uint64_t beyondWindow{0}; //!< deliveries that were sent although it was full
+    std::map<MqttWindow, MqttWindowTotals> windows{};
 };
 
 /**
@@ -101,6 +125,8 @@ class MqttDeliveryQueue
     /// session without MQTT 5, when it is offered a message, with all earlier recipients'.
     uint64_t TakeComparisons();
 
+    void CountHeldBack(const MqttSession& session, std::size_t deliveries); //!< by its window
+
     MqttBrokerTotals& GetTotals() //!< of its event loop; Clear keeps them
     {
         return m_totals;
@@ -129,7 +155,7 @@ class MqttDeliveryQueue
     /// Offers a new message to its session. @return whether it is sent now
     bool Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& session);
     void Drop(const MqttSession& session, const MqttMessage& message) const;
-    QueueTotals& GetWindowTotals(const MqttSession& session);
+    void CountWait(const MqttSession& session, int64_t steps); //!< of a delivery, for the window
     bool HandOver(const FanOut& fanOut, const MqttRecipient& recipient) const;
     bool Encode(FanOut& fanOut, const MqttRecipient& recipient, const MqttConnection& connection);
 

@@ -192,7 +192,8 @@ void
 MqttDispatcher::SendBacklog(const MqttConnection& to)
 {
     SendNext(to);
-    m_loops[to.loop]->GetDeliveries().GetTotals().heldBack += to.session->outbox.GetQueueLength();
+    auto& deliveries = m_loops[to.loop]->GetDeliveries();
+    deliveries.CountHeldBack(*to.session, to.session->outbox.GetQueueLength());
 }
 
 void
@@ -341,8 +342,10 @@ MqttDispatcher::GetTotals() const
         sums.fanOut += totals.fanOut;
         sums.outbox += totals.outbox;
         sums.offline += totals.offline;
-        sums.heldBack += totals.heldBack;
-        sums.beyondWindow += totals.beyondWindow;
+        for (const auto& [window, ofWindow] : totals.windows)
+        {
+            sums.windows[window] += ofWindow;
+        }
     }
     return sums;
 }

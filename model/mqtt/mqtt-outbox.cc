@@ -165,6 +165,10 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
     {
         return Verdict::SEND;
     }
+    if (!flies && hasSocket)
+    {
+        NoteLimit();
+    }
     Kept& kept = m_kept.Edit();
     if (qos > 0 && (flies || !m_limits.keepsWindow))
     {
@@ -231,6 +235,10 @@ MqttOutbox::Next()
             return std::move(message.delivery);
         }
     }
+    if (!m_kept->queue.empty())
+    {
+        NoteLimit();
+    }
     return std::nullopt;
 }
 
@@ -276,6 +284,18 @@ MqttOutbox::HandlePubcomp(uint16_t packetId)
     }
     Release(message);
     return true;
+}
+
+bool
+MqttOutbox::IsLimitedByBytes() const
+{
+    return m_isLimitedByBytes;
+}
+
+bool
+MqttOutbox::HasReceiveMaximum() const
+{
+    return m_receiveMaximum.has_value();
 }
 
 bool
@@ -456,6 +476,12 @@ MqttOutbox::HasQuota() const
 {
     return m_limits.deviates ? !HasWindowLimit() || m_kept->usedQuota < GetWindow()
                              : m_kept->flying.messages < GetWindow();
+}
+
+void
+MqttOutbox::NoteLimit()
+{
+    m_isLimitedByBytes = m_limits.inFlightBytes != 0 && HasQuota();
 }
 
 MqttHeld

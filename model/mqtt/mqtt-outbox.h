@@ -111,6 +111,10 @@ class MqttOutbox
     bool HandlePubrec(uint16_t packetId, bool isRefusal); //!< a refusal ends the handshake
     bool HandlePubcomp(uint16_t packetId);
 
+    /// @return whether a message last had to wait for Limits::inFlightBytes, not for the count.
+    bool IsLimitedByBytes() const;
+
+    bool HasReceiveMaximum() const;
     bool IsInFlight(uint16_t packetId) const;
     bool ExceedsWindow() const; //!< @return whether more are in flight than the limit allows
     void Discard(uint16_t packetId); //!< forgets a message that cannot be sent
@@ -165,6 +169,7 @@ class MqttOutbox
     std::size_t GetWindow() const; //!< how many messages may be in flight
     bool HasWindowLimit() const;
     bool HasQuota() const;
+    void NoteLimit(); //!< for which the queue waits now
     MqttHeld GetQueuedAboveQos0() const;
     /// @param queuedBytes [B] in the queue that count as in flight without Limits::keepsWindow
     bool MayFly(uint8_t qos, std::size_t unsent, uint64_t queuedBytes) const;
@@ -187,6 +192,7 @@ class MqttOutbox
     std::optional<uint16_t> m_receiveMaximum;
     bool m_isHolding{false};
     bool m_admitsOffline{false};
+    bool m_isLimitedByBytes{false};
     Seldom<Kept> m_kept;
 };
 

@@ -113,19 +113,37 @@ def test_a_release_whose_window_was_never_full_is_not_named(settings: dict[str, 
     assert not result.events["event"].str.startswith("window-").any()
 
 
+def list_wait_keys(result: il.Result, kind: str) -> set[str]:
+    return set(result.waits.loc[result.waits["kind"] == kind, "key"].fillna(""))
+
+
 def name_limits(result: il.Result) -> set[str]:
     """Return the keys of the section `mqtt` that the trust statement names, without the release."""
     return set(re.findall(r"mqtt\.([\w.\[\]]*\w)", result.answer.trust.text)) - {"mosquitto"}
 
 
 @pytest.mark.parametrize(
-    "messages, keys",
-    [(100, {"maxInflightMessages", "maxInflightBytes"}), (0, {"maxInflightBytes"})],
+    "messages, size, key",
+    [
+        (100, "1B", "maxInflightBytes"),
+        (0, "1B", "maxInflightBytes"),
+        (5, "1MB", "maxInflightMessages"),
+    ],
 )
-def test_a_limit_of_the_bytes_in_flight_is_named(messages: int, keys: set[str]) -> None:
-    result = run(BURST, {"mqtt.maxInflightMessages": messages, "mqtt.maxInflightBytes": "1B"})
+def test_of_two_limits_only_the_one_that_was_reached_is_named(
+    messages: int, size: str, key: str
+) -> None:
+    result = run(BURST, {"mqtt.maxInflightMessages": messages, "mqtt.maxInflightBytes": size})
 
-    assert name_limits(result) == keys
+    assert name_limits(result) == {key}
+    assert list_wait_keys(result, "outbox") == {f"mqtt.{key}"}
+
+
+def test_a_wait_for_the_quota_of_a_service_has_its_key() -> None:
+    for text, kind in ((BURST, "outbox"), (FAST_PUBLISHER, "window")):
+        result = run(text, {"mqtt.rateLimit.inFlight": 10})
+
+        assert list_wait_keys(result, kind) == {"mqtt.rateLimit.inFlight"}
 
 
 @pytest.mark.parametrize(
@@ -135,6 +153,7 @@ def test_a_limit_of_the_bytes_in_flight_is_named(messages: int, keys: set[str]) 
         ({"mqtt.bridges": [{"receiveMaximum": 5}]}, "bridges[0].receiveMaximum"),
         ({"mqtt.maxInflightMessages": 5}, "maxInflightMessages"),
         ({"mqtt.configuredBrokers": ["broker1"]}, "configuredBrokers"),
+        ({"mqtt.configuredBrokers": ["broker"], "mqtt.deviations": True}, "configuredBrokers"),
     ],
     ids=str,
 )
@@ -148,7 +167,10 @@ def test_the_limit_of_an_importing_bridge_is_named(settings: dict[str, object], 
         "network.links": [{"nodes": "broker1", "delay": "50ms"}],
     }
 
-    assert name_limits(run(BURST, {**bridged, **settings})) == {key}
+    result = run(BURST, {**bridged, **settings})
+
+    assert name_limits(result) == {key}
+    assert list_wait_keys(result, "outbox") == {"" if key == "configuredBrokers" else f"mqtt.{key}"}
 
 
 @pytest.mark.parametrize(
@@ -191,8 +213,11 @@ def test_a_sweep_of_all_releases_has_room_for_both_statements() -> None:
     assert "exceeded" in text and "held messages back" in text
 
 
-def test_the_full_window_of_a_bridge_is_named() -> None:
+@pytest.mark.parametrize("local, key", [(5, "maxInflightMessages"), (100, "configuredBrokers")])
+def test_an_exporting_bridge_names_the_lower_of_both_brokers_limits(local: int, key: str) -> None:
     settings = {
+        "mqtt.maxInflightMessages": local,
+        "mqtt.configuredBrokers": ["broker1"],
         "mqtt.bridgedBrokers": 1,
         "mqtt.bridge.topics": ["# out 1"],
         "traffic.subscribers": {"broker": "broker", "qos": 0},
@@ -202,6 +227,7 @@ def test_the_full_window_of_a_bridge_is_named() -> None:
     result = run(BURST, settings)
 
     assert set(result.events.query("event == 'window-full'")["node"]) == {"broker1"}
+    assert name_limits(result) == {key}
     assert "2.0.22" in result.answer.trust.text
 
 

@@ -68,5 +68,6 @@ TEST_F(BrokerEventsTest, TellWhatTheBrokerCannotKeep)
     EXPECT_EQ(std::count(text.begin(), text.end(), '\n'), 1 + 10 + 1 + 1);
     EXPECT_NE(text.find("1,0.03,broker,message-dropped,11 more for reader,reader,,,11,,,\n"),
               std::string::npos);
-    EXPECT_NE(text.find("1,0.03,broker,window-full,2 held back,,,,2,,,\n"), std::string::npos);
+    EXPECT_NE(text.find("1,0.03,broker,window-full,2 held back,,,,2,,,mqtt.maxInflightMessages\n"),
+              std::string::npos);
 }
