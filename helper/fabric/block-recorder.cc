@@ -7,6 +7,7 @@
 #include "block-recorder.h"
 
 #include "ns3/event-log.h"
+#include "ns3/fabric-client.h"
 #include "ns3/fabric-ledger.h"
 #include "ns3/fabric-rows.h"
 #include "ns3/simulator.h"
@@ -138,6 +139,26 @@ BlockRecorder::GetTimes(const std::string& channel, uint64_t number) const
                                    : Times{block->second.agreed, block->second.firstCommit};
 }
 
+Time
+BlockRecorder::GetQueued(const TransactionResult& result) const
+{
+    const auto found = m_batchings.find(result.transactionId);
+    if (found == m_batchings.end())
+    {
+        return Seconds(-1);
+    }
+    const auto& blocks = found->second;
+    const bool hasStatus = !result.committed.IsStrictlyNegative();
+    const auto block = blocks.find(hasStatus ? result.block : blocks.rbegin()->first);
+    return block == blocks.end() ? Seconds(-1) : block->second.queued;
+}
+
+void
+BlockRecorder::Forget(const std::string& transactionId)
+{
+    m_batchings.erase(transactionId);
+}
+
 void
 BlockRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name)
 {
@@ -153,6 +174,18 @@ BlockRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name)
                     block.reason = reason;
                     block.transactions = transactions;
                     block.cut = Simulator::Now();
+                }
+            }));
+    orderer->TraceConnectWithoutContext(
+        "TransactionBatched",
+        MakeSink<Text, uint64_t, Text, Time>(
+            [this](Text channel, uint64_t number, Text transactionId, Time queued) {
+                // The cut that blocks.csv has counts, and in it the transaction's first copy.
+                const Time cut = m_blocks[{channel, number}].cut;
+                auto& batching = m_batchings[transactionId][number];
+                if (batching.cut != cut)
+                {
+                    batching = {queued, cut};
                 }
             }));
     orderer->TraceConnectWithoutContext(

@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -22,6 +23,7 @@ namespace iotledger
 {
 
 class EventLog;
+struct TransactionResult;
 
 /**
  * @ingroup iot-ledger
@@ -56,7 +58,20 @@ class BlockRecorder
 
     Times GetTimes(const std::string& channel, uint64_t number) const;
 
+    /// @return when a transaction was queued for the block of its commit status or, without one,
+    /// for the highest block that was cut with it. Negative if there is no such block.
+    Time GetQueued(const TransactionResult& result) const;
+
+    void Forget(const std::string& transactionId); //!< GetQueued will not be asked for it again
+
   private:
+    /// A transaction's wait for one block.
+    struct Batching
+    {
+        Time queued;
+        Time cut{Seconds(-1)};
+    };
+
     struct Block
     {
         std::string reason; //!< empty: no watched orderer has cut it
@@ -107,6 +122,8 @@ class BlockRecorder
     std::map<std::string, Time> m_lastCommits;     //!< by channel: the first commit of a block
     std::map<std::string, Interruption> m_crashes; //!< by channel: the leader's, until a new block
     std::map<std::string, Interruption> m_elections; //!< likewise
+    /// By transaction id and block number: one that is submitted again can be in several blocks.
+    std::unordered_map<std::string, std::map<uint64_t, Batching>> m_batchings;
 };
 
 } // namespace iotledger

@@ -683,6 +683,11 @@ TransactionRow::Describe()
             "workload.conflictRetries is set, or if a device program submits a transaction again."),
         Column("attempt_s", &Row::lastAttempt, "s", "When the client started the last attempt."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
+        Column("queued_s", &Row::queued, "s",
+            "When the orderer that cut the transaction's block added the transaction to its "
+            "pending batch or, with BFT, to its request pool. Empty if no such block was cut by "
+            "end_s. It precedes attempt_s if the block has an earlier submission of the same "
+            "transaction."),
     });
     // clang-format on
     return table;

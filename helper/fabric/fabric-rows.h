@@ -39,6 +39,7 @@ struct TransactionRow
     uint64_t attempts{0};
     TimeCell lastAttempt;
     std::string_view channel;
+    TimeCell queued;
 };
 
 /// A row of unconfirmed.csv. @ingroup iot-ledger

@@ -142,7 +142,12 @@ LedgerRecorder::HandleEnded(const std::string& round,
     row.attempts = attempts.count;
     row.lastAttempt = result.submitted;
     row.channel = result.channel;
+    row.queued = TimeCell::IfReached(m_blocks.GetQueued(result));
     AddRow(m_transactions, row);
+    if (!result.prepared) // otherwise a program may submit it again
+    {
+        m_blocks.Forget(result.transactionId);
+    }
     if (!result.IsSuccess())
     {
         m_failures[round].Add(client, result.code, result.error);
@@ -158,6 +163,7 @@ LedgerRecorder::HandleRetried(const std::string& round,
                               const TransactionResult& result)
 {
     AddAttempt(m_retried[{round, number}], round, number, client, operation, result);
+    m_blocks.Forget(result.transactionId);
 }
 
 void

@@ -261,7 +261,7 @@ def test_a_sweep_shows_the_stage_in_which_its_slowest_point_waits():
     answer = il.sweep(scenario, {"fabric.OrdererType": ["etcdraft", "BFT"]}).answer
 
     assert "bottleneck: with OrdererType etcdraft, " in str(answer)
-    assert "of the latency is in the stage 'wait for the block'" in answer.bottleneck
+    assert "of the latency is in the stage 'wait for the block cut'" in answer.bottleneck
 
 
 async def ask(node):

@@ -12,7 +12,14 @@ from iotledger._evaluation import summary
 from iotledger._subjects.tables import Tables
 from iotledger._wording import report
 
-STAGES = ["endorse", "submit", "wait for the block", "agree on the block", "validate and commit"]
+STAGES = [
+    "endorse",
+    "reach the orderer",
+    "wait for the block cut",
+    "reach consensus",
+    "deliver and commit",
+]
+FORMER = ["endorse", "submit", "wait for the block", "agree on the block", "validate and commit"]
 
 
 @pytest.fixture(scope="module", params=[1, 2], ids=["one-channel", "two-channels"])
@@ -49,8 +56,18 @@ def test_the_wait_for_the_block_is_the_batch_timeout(result):
     )
 
 
-def test_the_report_has_one_set_of_stages(result):
-    tables = Tables(result.folder)
+@pytest.mark.parametrize("recorded", ["all", "some", "none"])
+def test_the_report_has_one_set_of_stages(result, recorded, tmp_path):
+    """Runs of earlier releases lack queued_s, and a resumed sweep mixes them with new ones."""
+    folder = shutil.copytree(result.folder, tmp_path / "copy")
+    rows = result.transactions
+    if recorded == "some":
+        rows = rows.assign(queued_s=rows["queued_s"].where(rows["id"] > 3))
+    elif recorded == "none":
+        rows = rows.drop(columns="queued_s")
+    rows.to_csv(folder / "transactions.csv", index=False)
+    stages = STAGES if recorded == "all" else FORMER
+    tables = Tables(folder)
 
     chapters = report.page(tables, summary.summarise(tables), 1, "")["chapters"]
 
@@ -61,8 +78,8 @@ def test_the_report_has_one_set_of_stages(result):
         dict(zip(table.head, next(row for row in table.rows if "create" in row)))
         for table in (means, few)
     ]
-    assert [slowest[0][stage] for stage in STAGES] == [slowest[1][stage] for stage in STAGES]
-    assert [label for label, _ in found["Latency by stage"].legend] == STAGES
+    assert [slowest[0][stage] for stage in stages] == [slowest[1][stage] for stage in stages]
+    assert [label for label, _ in found["Latency by stage"].legend] == stages
 
 
 def test_an_earlier_result_with_two_channels_has_only_the_sum_of_the_last_stages(result, tmp_path):

@@ -208,12 +208,13 @@ def test_the_loss_of_telemetry_is_the_same_number_in_a_condition():
 
 def test_a_condition_can_name_a_stage_as_it_is_printed():
     stages = "validate and commit of a < 1s and 'wait for the block' < 2s"
+    stages += " and wait for the block cut of a < 2s"
     fabric = il.run({**ledger(3, 5), "require": stages})
     mqtt = il.run({**SENSORS, "traffic.duration": "5s", "require": "p95 reach the broker < 1s"})
 
     means = fabric.summary.set_index("quantity")["mean"]
     values = [check.value for check in fabric.answer.checks[1]]
-    assert values == pytest.approx([means["a.validate"], means["a.cut"]])
+    assert values == pytest.approx([means["a.validate"], means["a.cut"], means["a.batching"]])
     assert mqtt.answer.checks[1][0].value == pytest.approx(
         mqtt.telemetry["to_broker_s"].quantile(0.95)
     )

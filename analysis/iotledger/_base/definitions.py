@@ -10,7 +10,7 @@ apart from their subjects, which load pandas.
 from __future__ import annotations
 
 from functools import cache
-from typing import Iterator
+from typing import Iterator, Mapping
 
 from .definition import HIGHER, SHARE, Definition, Family
 from .described import TABLES
@@ -31,6 +31,10 @@ STAGE_LABELS = {
     "compute": "computation",
     "core-wait": "wait for a core",
     "endorse": "endorse",
+    "to-orderer": "reach the orderer",
+    "batching": "wait for the block cut",
+    "agreement": "reach consensus",
+    "validation": "deliver and commit",
     "submit": "submit",
     "cut": "wait for the block",
     "agree": "agree on the block",
@@ -67,6 +71,10 @@ STAGE_LABELS = {
     "connect": "connect",
     "buffer": "buffer",
 }
+# Three ways to divide the time from a transaction's endorsement to its commit status.
+BY_ORDERER = ("to-orderer", "batching", "agreement", "validation")
+BY_ACKNOWLEDGMENT = ("submit", "cut", "agree", "validate")
+UNDIVIDED = ("submit", "commit")
 DISORDER = ("duplicates", "reordered")  # columns of balance.csv, and the ends of their quantities
 OF_FLOWS = (LATENCY, LOSS, SUCCESS, THROUGHPUT)
 # The kinds of load.csv that each utilization covers.
@@ -713,7 +721,10 @@ _ROUNDS = Family(
     "transactions",
     "Each round of a ledger's workload, by its label. The transactions of device programs form "
     "the round devices. The stages up to validate cover only transactions, and a stage that ends "
-    "before the previous one takes no time.",
+    "before the previous one takes no time. After endorse, answers and plots show the stages from "
+    "to-orderer to validation. Those from submit to validate divide the same time at the client's "
+    "acknowledgment, which arrives while the transaction already waits for its block. They are "
+    "shown for results without the column queued_s.",
     [
         Definition(
             "<label>.latency",
@@ -725,8 +736,13 @@ _ROUNDS = Family(
             "<label>",
             retry="until the last attempt, if transactions were sent again after conflicts",
             endorse="until the transaction is endorsed",
-            submit="until the orderer acknowledges it",
-            cut="until its block is cut",
+            to_orderer="until the orderer that cuts its block queues it (queued_s). It includes "
+            "forwarding to the leader, and the wait until the leader takes further transactions",
+            batching="from then until its block is cut",
+            agreement="from the cut until the orderers agree on the block",
+            validation="from that agreement until the client has the commit status",
+            submit="from the endorsement until the client has the orderer's acknowledgment",
+            cut="from that acknowledgment until its block is cut",
             agree="until the orderers agree on the block",
             validate="until the client has the commit status",
             evaluate="of a query, which is its only one",
@@ -1022,3 +1038,16 @@ def find(table: str, name: str) -> tuple[Family, Definition]:
 def ending_with(ending: str) -> list[tuple[Family, Definition]]:
     """Return the declarations of which a name can end with some dotted steps."""
     return [entry for entry in declared() if entry[1].may_end_with(ending.lower())]
+
+
+def choose_stages(counts: Mapping[str, float]) -> list[str]:
+    """Return the stages that add up to a latency, in their order.
+
+    @param counts the number of values of each stage that a result has
+    """
+    if counts.get("batching", 0) == counts.get("commit", 0):
+        chosen: tuple[str, ...] = BY_ORDERER
+    else:  # some runs are of an earlier release
+        chosen = BY_ACKNOWLEDGMENT if counts.get("cut") else UNDIVIDED
+    others = {*BY_ORDERER, *BY_ACKNOWLEDGMENT, *UNDIVIDED}.difference(chosen)
+    return [stage for stage in STAGE_LABELS if stage in counts and stage not in others]

@@ -2523,6 +2523,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "set, or if a device program submits a transaction again."),
             "attempt_s": ("real", "s", "When the client started the last attempt."),
             "channel": ("text", "", "Channel of the transaction."),
+            "queued_s": (
+                "real", "s",
+                "When the orderer that cut the transaction's block added the transaction to its pending batch or,"
+                " with BFT, to its request pool. Empty if no such block was cut by end_s. It precedes attempt_s "
+                "if the block has an earlier submission of the same transaction."),
         },
     },
     "unconfirmed": {
@@ -3459,14 +3464,18 @@ EVENTS: dict[str, dict[str, Any]] = {
             "(mqtt.mosquitto). The event is written at the end of the run."),
         "fields": {
             "count": "Number of messages.",
+            "cause": "The key that sets the limit, as for window-full.",
         },
     },
     "window-full": {
         "meaning": (
-            "The broker's in-flight limit (mqtt.maxInflightMessages) held messages back from connected clients or"
-            " bridges. The event is written at the end of the run."),
+            "An in-flight limit held a broker's messages back from connected clients or bridges. The event is "
+            "written at the end of the run, once for each key."),
         "fields": {
             "count": "Number of messages. One that still waits at a reconnect counts again.",
+            "cause": (
+                "The key that sets the limit, such as mqtt.maxInflightMessages, or mqtt.configuredBrokers for the"
+                " default of a broker that it does not select. Empty for a Receive Maximum that no key sets."),
         },
     },
 }

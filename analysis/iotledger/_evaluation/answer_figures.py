@@ -15,7 +15,7 @@ from typing import Any, Mapping, Sequence
 import pandas as pd
 
 from .._base.definition import HIGHER
-from .._base.definitions import ATTACKS, CAUSE, STAGE, STAGE_LABELS
+from .._base.definitions import ATTACKS, CAUSE, STAGE, STAGE_LABELS, choose_stages
 from .._base.described import EVENTS
 from .._subjects import balance, failures
 from .._subjects.flows import Flow
@@ -230,10 +230,12 @@ class Reader:
 
     def _stage(self, flow: Flow) -> Figure:
         parts: dict[int, dict[str, float]] = {}
-        stages = [part for part in STAGE_LABELS if f"{flow.prefix}.{part}" in self._rows]
-        if "cut" in stages:
-            stages.remove("commit")  # the sum of three others
-        for part in stages:
+        counts = {
+            part: sum(sample.statistic("count") for sample in self._rows[name].samples.values())
+            for part in STAGE_LABELS
+            if (name := f"{flow.prefix}.{part}") in self._rows
+        }
+        for part in choose_stages(counts):
             for point, sample in self._rows[f"{flow.prefix}.{part}"].samples.items():
                 # Queries and transactions have different stages, and a round may have both.
                 latencies = self._rows[f"{flow.prefix}.latency"].samples[point]

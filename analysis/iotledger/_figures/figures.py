@@ -13,7 +13,7 @@ from typing import Any, Iterable, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.definitions import STAGE_LABELS
+from .._base.definitions import STAGE_LABELS, choose_stages
 from .._base.points import parse_quantity, short_names
 from .._base.text import scale_for, setting
 from .marks import Gap, Mark, Marks, is_elapsed_time, split
@@ -26,6 +26,7 @@ PART_COLOURS = {"queue": "#969696", "keygen": "#CC79A7", "crypto": "#D55E00", "n
                 "broker": "#E69F00", "device": "#009E73", "compute": "#D55E00", "core-wait": "#969696",
                 "endorse": "#0072B2", "submit": "#E69F00", "validate": "#009E73", "commit": "#009E73",
                 "evaluate": "#56B4E9", "retry": "#D55E00", "cut": "#CC79A7", "agree": "#8C6D31",
+                "to-orderer": "#E69F00", "batching": "#CC79A7", "agreement": "#8C6D31", "validation": "#009E73",
                 "verification": "#969696", "encryption": "#D55E00", "decryption": "#E7A6C8",
                 "in-broker": "#E69F00", "to-subscriber": "#0072B2",
                 "endorsement": "#56B4E9", "submission": "#8C6D31", "block-commit": "#009E73",
@@ -247,9 +248,9 @@ def spoken(name: str) -> str:
 def parts_in(summary: pd.DataFrame, operation: str) -> list[str]:
     """The parts that are ever more than nothing of an operation's latency."""
     found = set(summary.loc[summary["max"] > 0, "quantity"])
-    if found & {f"{operation}.{part}" for part in ("cut", "agree", "validate")}:
-        found.discard(f"{operation}.commit")  # it is their sum
-    return [part for part in STAGE_LABELS if f"{operation}.{part}" in found]
+    totals = summary.groupby("quantity")["count"].sum()
+    counts = {part: totals.get(f"{operation}.{part}", 0) for part in STAGE_LABELS}
+    return [part for part in choose_stages(counts) if f"{operation}.{part}" in found]
 
 
 @dataclass(frozen=True)

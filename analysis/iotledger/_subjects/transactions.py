@@ -53,7 +53,10 @@ DEFAULT_CHAINCODE = "asset-transfer-basic"
 # Why endorsers disagreed, by the cause in disagreements.csv.
 DISAGREED = {"chaincode": "not deterministic", "block-height": "endorsers at different block heights",
              "private-data": "an endorser lacked private data", "unknown": "endorsers disagreed"}
-# The stages of a transaction, each with the column of its end. The summary's `commit` is the sum of the last three.
+# The stages of a transaction, each with the column of its end.
+ORDERER_STAGES = {"retry": "attempt_s", "endorse": "endorsed_s", "to-orderer": "queued_s", "batching": "batched_s",
+                  "agreement": "decided_s", "validation": "committed_s"}
+# The same for results without queued_s. The summary's `commit` is the sum of the last three.
 STAGES = {"retry": "attempt_s", "endorse": "endorsed_s", "submit": "ordered_s", "cut": "cut_s", "agree": "agreed_s",
           "validate": "committed_s"}
 
@@ -63,7 +66,7 @@ class Transactions(Activity):
 
     name, chapter = "transactions", "Ledger"
     columns = ("round", "client", "operation", "kind", "code", "channel", "submit_s", "endorsed_s", "ordered_s",
-               "committed_s", "end_s", "latency_s", "envelope_bytes", "block", "attempt_s")
+               "committed_s", "end_s", "latency_s", "envelope_bytes", "block", "attempt_s", "queued_s")
     nouns, group, prefix, begin, words, whom = NOUN, "round", "{}", "submit_s", ("round", "code"), "client"
     succeeded, none_began = "succeeded", "no transaction was sent"
     work, workers = "transaction", ("client", "peer", "orderer")
@@ -72,12 +75,15 @@ class Transactions(Activity):
         """Adds `success` and the times of the block. No stage ends before the one before it, though its event may."""
         committed = rows["committed_s"].mask(rows["committed_s"] < rows["ordered_s"], rows["ordered_s"])
         block = _blocks_of(tables, rows)
-        cut = np.fmin(np.fmax(block["cut_s"].astype(float), rows["ordered_s"].astype(float)), committed.astype(float))
-        agreed = np.fmin(np.fmax(block["agreed_s"].astype(float), cut), committed.astype(float))
         is_known = block["reason"].notna()
+        cut, agreed = _confine(block, rows["ordered_s"], committed)
+        queued = np.maximum(rows["queued_s"].astype(float), rows["endorsed_s"].astype(float))
+        batched, decided = _confine(block, queued, committed)
+        is_queued = is_known & queued.notna()
         return rows.assign(
             success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
             attempt_s=rows["attempt_s"].fillna(rows["submit_s"]), committed_s=committed,
+            queued_s=queued, batched_s=batched.where(is_queued), decided_s=decided.where(is_queued),
             cut_s=cut.where(is_known), agreed_s=agreed.where(is_known), confirmed_s=block["confirmed_s"].astype(float))
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
@@ -177,8 +183,11 @@ class Transactions(Activity):
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         is_read = rows["kind"] == "read"
-        undivided = (rows["committed_s"] - rows["ordered_s"]).where(rows["cut_s"].isna(), 0.0)  # its block is not known
-        found = {**steps(rows, self.begin, STAGES), "commit": undivided}
+        if rows["queued_s"].count() and rows["batched_s"].count() == rows["committed_s"].count():
+            found = steps(rows, self.begin, ORDERER_STAGES)
+        else:
+            undivided = (rows["committed_s"] - rows["ordered_s"]).where(rows["cut_s"].isna(), 0.0)  # its block is not known
+            found = {**steps(rows, self.begin, STAGES), "commit": undivided}
         return {**{stage: times.mask(is_read, 0.0) for stage, times in found.items()},
                 "evaluate": rows["latency_s"].where(is_read, 0.0)}
 
@@ -188,7 +197,7 @@ class Transactions(Activity):
             good = own[own["success"]]
             yield Quantity(point, f"{label}.latency", good["latency_s"], good)
             writes = good[good["kind"] == "write"]
-            for stage, times in steps(writes, self.begin, STAGES).items():
+            for stage, times in {**steps(writes, self.begin, ORDERER_STAGES), **steps(writes, self.begin, STAGES)}.items():
                 yield Quantity(point, f"{label}.{stage}", times, writes)
             yield Quantity(point, f"{label}.commit", writes["committed_s"] - writes["ordered_s"], writes)
             yield Quantity(point, f"{label}.confirmation", writes["confirmed_s"] - writes[self.begin], writes)
@@ -359,6 +368,12 @@ def _tell_timeout(rows: pd.DataFrame) -> str:
     counts = Counter(awaited)
     mostly = "mostly " if len(counts) > 1 else ""
     return f"{DEADLINE_EXCEEDED} ({mostly}waiting for {counts.most_common(1)[0][0]})"
+
+
+def _confine(block: pd.DataFrame, begin: pd.Series, end: pd.Series) -> tuple[pd.Series, pd.Series]:
+    """Return when each transaction's block was cut and agreed on, but not before `begin` or after `end`."""
+    cut = np.fmin(np.fmax(block["cut_s"].astype(float), begin.astype(float)), end.astype(float))
+    return cut, np.fmin(np.fmax(block["agreed_s"].astype(float), cut), end.astype(float))
 
 
 def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:

@@ -37,6 +37,7 @@ OF_LEDGER = (LEDGER, "CouchDB", "chaincode")
 CLIENT, *SERVERS = Transactions.workers  # the roles of a ledger
 # All stages but these have costs of the ledger.
 WITHOUT_LEDGER = (
+    "batching",
     "cut",
     "verification",
     "encryption",

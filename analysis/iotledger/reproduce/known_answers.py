@@ -151,10 +151,14 @@ def all_known() -> list[Known]:
         _key_verification(),
         # A transaction waits for 0 to 9 further ones, 1/20 s each.
         Known(
-            "fabric-size", _ledger(20, "2s", 10), {"throughput": 20, "mean create.cut": 4.5 / 20}
+            "fabric-size",
+            _ledger(20, "2s", 10),
+            {"throughput": 20, "mean create.batching": 4.5 / 20},
         ),
         # The first of a block waits 1 s, and the 10 others half as long.
-        Known("fabric-timeout", _ledger(10, "1s", 500), {"mean create.cut": (1 + 10 / 2) / 11}),
+        Known(
+            "fabric-timeout", _ledger(10, "1s", 500), {"mean create.batching": (1 + 10 / 2) / 11}
+        ),
     ]
 
 

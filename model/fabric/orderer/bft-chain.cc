@@ -79,6 +79,7 @@ CutBlock(BftBatch batch, uint64_t maxCount)
             cut.reason = BlockCutReason::CONFIG;
             break;
         }
+        cut.arrivals.push_back(batch.arrivals.at(cut.arrivals.size()));
     }
     return cut;
 }

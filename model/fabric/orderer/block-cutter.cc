@@ -136,6 +136,7 @@ BlockCutter::Cut(const std::string& reason, std::size_t count)
     {
         batch.bytes += m_pending.envelopes.front().size;
         batch.waited += m_pending.now - m_pending.envelopes.front().arrived;
+        batch.arrivals.push_back(m_pending.envelopes.front().arrived);
         m_pending.envelopes.pop_front();
     }
     m_pending.bytes -= batch.bytes;

@@ -71,6 +71,9 @@ class BlockCutter
         std::string ownReason{}; //!< with BlockCutReason::RULE
         Time waited{};           //!< sum of the times that the envelopes were pending
 
+        /// When each envelope was queued for the block. Empty for a configuration transaction.
+        std::vector<Time> arrivals{};
+
         std::string GetReason() const; //!< @return as blocks.csv has it
     };
 

@@ -180,6 +180,10 @@ FabricOrderer::GetTypeId()
                             "This orderer, leading, has cut a block.",
                             MakeTraceSourceAccessor(&FabricOrderer::m_blockCut),
                             "ns3::iotledger::FabricOrderer::BlockCutCallback")
+            .AddTraceSource("TransactionBatched",
+                            "This orderer, leading, has put a queued transaction into a block.",
+                            MakeTraceSourceAccessor(&FabricOrderer::m_transactionBatched),
+                            "ns3::iotledger::FabricOrderer::TransactionBatchedCallback")
             .AddTraceSource("BlockAgreed",
                             "This orderer has learnt that a block is agreed upon.",
                             MakeTraceSourceAccessor(&FabricOrderer::m_blockAgreed),
@@ -520,6 +524,11 @@ FabricOrderer::StartChannel(const std::string& name)
                                                  << ": " << transactions << " transactions, "
                                                  << batch.GetReason());
         m_blockCut(name, number, batch.GetReason(), transactions, batch.bytes);
+        for (std::size_t i = 0; i < batch.arrivals.size() && !m_transactionBatched.IsEmpty(); ++i)
+        {
+            const auto id = ReadTransactionId(batch.envelopes[i]);
+            m_transactionBatched(name, number, id, batch.arrivals[i]);
+        }
         const auto getWaits = [&](BlockCutReason reason) {
             return QueueTotals{transactions, batch.reason == reason ? batch.waited.GetDouble() : 0};
         };

@@ -379,13 +379,14 @@ def _rounds(run: Run) -> Groups:
         )
 
 
-def _round_stage(first: int, last: int) -> Callable[[Flow], list[float]]:
+def _round_stage(first: int, last: int, divider: str = "ordered") -> Callable[[Flow], list[float]]:
     def durations(flow: Flow) -> list[float]:
         found = []
         for row in where(flow.succeeded, kind="write"):
             times = [0.0]
-            for name in "submit attempt endorsed ordered cut agreed committed".split():
+            for name in f"submit attempt endorsed {divider} cut agreed committed".split():
                 times.append(max(times[-1], float(row[f"{name}_s"] or 0)))
+            times[-1] = max(times[-1], float(row["ordered_s"] or 0))  # the client awaits both
             found.append(times[last + 1] - times[first + 1])
         return found
 
@@ -908,6 +909,10 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
             **{
                 f"<label>.{stage}": _round_stage(at, at + 1)
                 for at, stage in enumerate("retry endorse submit cut agree validate".split())
+            },
+            **{
+                f"<label>.{stage}": _round_stage(at, at + 1, "queued")
+                for at, stage in enumerate("to-orderer batching agreement validation".split(), 2)
             },
             "<label>.commit": _round_stage(3, 6),
             "<label>.confirmation": lambda flow: [

@@ -244,7 +244,8 @@ class Terms:
 
 
 VAGUE_STATUSES = ("ABORTED", "UNKNOWN")
-STAGES = """queue keygen crypto network broker device retry endorse submit cut agree validate
+STAGES = """queue keygen crypto network broker device retry endorse
+to-orderer batching agreement validation
 evaluate token connect buffer to-broker in-broker to-subscriber endorsement submission block-commit
 to-gateway gateway query store ask ask-order ask-commit ask-notice ask-fetch retrieve act answer
 answer-order answer-commit answer-notice answer-fetch answer-delivery""".split()

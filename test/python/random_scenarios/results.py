@@ -132,8 +132,7 @@ def _check_waits(rows: list[Row]) -> Iterator[str]:
     for row in rows:
         if row["kind"] not in QUEUE_NAMES or min(float(row["waited_s"]), float(row["served_s"])) < 0:
             yield f"waits.csv: no such kind, or a negative time: {row}"
-    # Another version of MQTT has no Receive Maximum, but its row declares no change to try.
-    for key in sorted({row["key"] for row in rows} - {"", "mqtt.protocolVersion"}):
+    for key in sorted({row["key"] for row in rows} - {""}):
         if find_traits(key).relief is Relief.NONE:
             yield f"waits.csv: a key declares no relief: {key}"
 
@@ -241,6 +240,10 @@ def _check_transactions(rows: list[Row], scenario: il.Scenario) -> Iterator[str]
             yield f"transactions.csv: faster than the network, {way} s each way: {row}"
         if row["code"] == "VALID" and not (row["block"] and row["committed_s"]):
             yield f"transactions.csv: valid and in no block: {row}"
+        if row["block"] and not row["queued_s"]:
+            yield f"transactions.csv: in a block, but never queued: {row}"
+        if not _is_sorted(row, ("queued_s", "committed_s", "end_s")):
+            yield f"transactions.csv: queued after its commit: {row}"
     lost = [row for row in rows if row["code"] in LOST]
     if lost and _is_calm(scenario):
         yield f"transactions.csv: lost, though nothing disturbs it: {lost[0]}"
