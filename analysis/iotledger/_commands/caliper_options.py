@@ -56,7 +56,7 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     @param has_benchconfig whether benchmark files may be named as Caliper does, and several of them
     """
     group = command.add_argument_group(
-        "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst)."
+        "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/workload.rst)."
     )
     group.add_argument(
         "--chaincode",
