@@ -52,8 +52,13 @@ class PipelineWaits
 
     void HandleValidated(const std::string& channel)
     {
+        m_lines[channel].validated = Simulator::Now();
+    }
+
+    void HandleDecoded(const std::string& channel)
+    {
         auto& line = m_lines[channel];
-        line.validated = Simulator::Now();
+        line.decoded = Simulator::Now();
         line.diskBusy = GetDiskBusy();
     }
 
@@ -68,8 +73,8 @@ class PipelineWaits
         const auto received = line.received.extract(block);
         const Time wait = received ? std::max(began - received.mapped(), Time()) : Time();
         const Time disk = std::min(GetDiskBusy() - line.diskBusy, commit);
-        const Time privateData = Simulator::Now() - commit - line.validated;
-        const std::array<Time, PARTS> took{validation + commit - disk, disk, privateData};
+        const Time privateData = Simulator::Now() - commit - line.decoded;
+        const std::array<Time, PARTS> took{line.decoded - began + commit - disk, disk, privateData};
         if (wait.IsZero())
         {
             line.busy = {};
@@ -96,6 +101,7 @@ class PipelineWaits
     {
         std::map<uint64_t, Time> received; //!< by number of a block that is not committed
         Time validated;                    //!< the last block
+        Time decoded;                      //!< the last block
         Time diskBusy;                     //!< until then
         std::array<double, PARTS> busy{};  //!< [steps of Time] since it was last idle
     };
@@ -119,10 +125,12 @@ WatchPeerWaits(WaitRecorder& waits, FabricPeer& peer, const FabricNetwork::Parti
         pipeline->HandleReceived(channel, block);
     };
     const auto validated = [=](Name channel, uint64_t) { pipeline->HandleValidated(channel); };
+    const auto decoded = [=](Name channel, uint64_t) { pipeline->HandleDecoded(channel); };
     const auto committed = [=](const auto&... facts) { pipeline->HandleCommitted(facts...); };
     peer.TraceConnectWithoutContext("BlockReceived",
                                     MakeSink<Name, uint64_t, uint64_t, bool>(received));
     peer.TraceConnectWithoutContext("BlockValidated", MakeSink<Name, uint64_t>(validated));
+    peer.TraceConnectWithoutContext("BlockDecoded", MakeSink<Name, uint64_t>(decoded));
     peer.TraceConnectWithoutContext("BlockTimed",
                                     MakeSink<Name, uint64_t, uint32_t, Time, Time>(committed));
 

@@ -17,6 +17,7 @@
 #include <ctime>
 #include <filesystem>
 #include <fstream>
+#include <memory>
 #include <stdexcept>
 
 namespace ns3
@@ -40,26 +41,31 @@ PeerLogs::Watch(FabricPeer& peer, std::string& log) const
     const auto whole = [](Time time) {
         return std::to_string(time.GetNanoSeconds() / 1'000'000) + "ms";
     };
-    peer.TraceConnectWithoutContext(
-        "BlockTimed",
-        MakeSink<Text, uint64_t, uint32_t, Time, Time>([this, &log, whole](Text channel,
-                                                                           uint64_t number,
-                                                                           uint32_t transactions,
-                                                                           Time validation,
-                                                                           Time commit) {
-            const auto block = " block [" + std::to_string(number) + "] ";
-            Add(log,
-                Simulator::Now() - commit,
-                "committer.txvalidator",
-                "Validate",
-                "[" + channel + "] Validated" + block + "in " + whole(validation));
-            Add(log,
-                Simulator::Now(),
-                "kvledger",
-                "commit",
-                "[" + channel + "] Committed" + block + "with " + std::to_string(transactions) +
-                    " transaction(s) in " + whole(commit));
-        }));
+    const auto validated = std::make_shared<std::map<std::string, Time>>(); // last, by channel
+    peer.TraceConnectWithoutContext("BlockValidated",
+                                    MakeSink<Text, uint64_t>([validated](Text channel, uint64_t) {
+                                        (*validated)[channel] = Simulator::Now();
+                                    }));
+    const auto timed = [this, &log, whole, validated](Text channel,
+                                                      uint64_t number,
+                                                      uint32_t transactions,
+                                                      Time validation,
+                                                      Time commit) {
+        const auto block = " block [" + std::to_string(number) + "] ";
+        Add(log,
+            validated->at(channel),
+            "committer.txvalidator",
+            "Validate",
+            "[" + channel + "] Validated" + block + "in " + whole(validation));
+        Add(log,
+            Simulator::Now(),
+            "kvledger",
+            "commit",
+            "[" + channel + "] Committed" + block + "with " + std::to_string(transactions) +
+                " transaction(s) in " + whole(commit));
+    };
+    peer.TraceConnectWithoutContext("BlockTimed",
+                                    MakeSink<Text, uint64_t, uint32_t, Time, Time>(timed));
     peer.TraceConnectWithoutContext(
         "ChaincodeFinished",
         MakeSink<Text, Text, Text, Time>(

@@ -97,7 +97,7 @@ BlockCommitter::Validate(const SharedBytes& bytes)
             Halt(m_block->GetNumber(), failure->cause, failure->detail);
             return;
         }
-        GatherPrivateData(codes);
+        Decode(codes);
     });
 }
 
@@ -133,13 +133,30 @@ BlockCommitter::GetCost(Time fixed, Time each) const
 }
 
 void
-BlockCommitter::GatherPrivateData(const std::vector<uint8_t>& codes)
+BlockCommitter::Decode(const std::vector<uint8_t>& codes)
 {
     m_codes = codes;
     m_validation = Simulator::Now() - m_stageBegan;
     m_runtime.traces.blockValidated(m_channel.GetName(), m_block->GetNumber());
+    const Time cost = GetCost(Time(), m_runtime.costs.decodeTransaction);
+    if (cost.IsZero()) // even an empty task would wait for a thread
+    {
+        GatherPrivateData();
+        return;
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->NameSubject("decoding of block " + std::to_string(m_block->GetNumber()));
+    }
+    m_runtime.Run(cost, [this] { GatherPrivateData(); });
+}
+
+void
+BlockCommitter::GatherPrivateData()
+{
+    m_runtime.traces.blockDecoded(m_channel.GetName(), m_block->GetNumber());
     SetCommitting(false); // a wait for private data is not CouchDB's
-    m_privateData.Retrieve(m_validator.GetPrivateWriters(), codes, [this] { Append(); });
+    m_privateData.Retrieve(m_validator.GetPrivateWriters(), m_codes, [this] { Append(); });
 }
 
 void

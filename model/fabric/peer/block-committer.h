@@ -30,9 +30,11 @@ class PeerRuntime;
  * @brief Takes the blocks from a channel's buffer one after the other, validates and commits them.
  * Internal.
  *
- * For each block it validates signatures and endorsements, gathers its private data, and then
- * validates the versions read. It writes the block file, the index, the state (under its lock) and
- * the history, each with a disk sync. Then it tells the listeners, and goes on to the next block.
+ * For each block it validates signatures and endorsements, decodes the transactions again to look
+ * for private data, gathers that, and then validates the versions read. It writes the block file,
+ * the index, the state (under its lock) and the history, each with a disk sync. Then it tells the
+ * listeners, and goes on to the next block. As in a peer's log, neither the validation time nor the
+ * commit time includes the decoding or the gathering.
  *
  * A block that cannot be committed halts the committer. After a malformed policy of a key, the peer
  * keeps running. It panics after an invalid configuration, a value that CouchDB refuses, or a block
@@ -40,8 +42,10 @@ class PeerRuntime;
  * committer refuses the block instead, and waits for another one of that number.
  *
  * Source: Hyperledger Fabric v2.4.3, gossip/state/state.go (deliverPayloads),
- * gossip/privdata/coordinator.go (StoreBlock), core/ledger/kvledger/kv_ledger.go (commit),
- * common/ledger/blkstorage/blockfile_mgr.go (addBlock, the previous hash).
+ * gossip/privdata/coordinator.go (StoreBlock, getTxPvtdataInfoFromBlock),
+ * core/ledger/kvledger/kv_ledger.go (commit), common/ledger/blkstorage/blockfile_mgr.go (addBlock,
+ * the previous hash).
+ * Left out: deliverPayloads unmarshals the block, which only copies its envelopes.
  */
 class BlockCommitter
 {
@@ -64,7 +68,8 @@ class BlockCommitter
     /// Refuses a block that does not follow the ledger's last one.
     void Refuse();
     void Halt(uint64_t block, CauseCode cause, const std::string& detail);
-    void GatherPrivateData(const std::vector<uint8_t>& codes);
+    void Decode(const std::vector<uint8_t>& codes);
+    void GatherPrivateData();
     void Append();
     void SetCommitting(bool isCommitting); //!< tells CouchDB, whose limit this shows
     void WriteBlock();

@@ -195,6 +195,13 @@ FabricPeerCosts::GetTypeId()
             "RangeResult",
             "Reading one result of a range or history query, and sending it to the chaincode",
             Time());
+        id.AddAttribute("DecodeTransaction",
+                        "Decoding a transaction again to look for private data, on one thread "
+                        "between the validation and the commit of its block. [CPU time on a core "
+                        "of speed 1] Source: none; a profile of measured programs has it.",
+                        TimeValue(Time()),
+                        MakeTimeAccessor(&Costs::decodeTransaction),
+                        MakeTimeChecker(Time(0)));
         return id;
     }();
     return tid;

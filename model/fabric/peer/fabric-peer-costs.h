@@ -77,6 +77,9 @@ struct FabricPeerCosts : public Object
     double commitFactor{1}; //!< multiplies the CPU time of committing a block
 
     Time rangeResult; //!< reading one result of a range or history query, and sending it on
+
+    /// Decoding a transaction again between validation and commit, to look for private data.
+    Time decodeTransaction;
 };
 
 } // namespace iotledger

@@ -296,6 +296,11 @@ FabricPeer::GetTypeId()
                             "The signatures and endorsements of a block have been judged.",
                             MakeTraceSourceAccessor(&FabricPeer::blockValidated),
                             "ns3::iotledger::FabricPeerTraces::BlockValidatedCallback")
+            .AddTraceSource("BlockDecoded",
+                            "The transactions of a validated block have been decoded again, to "
+                            "look for private data.",
+                            MakeTraceSourceAccessor(&FabricPeer::blockDecoded),
+                            "ns3::iotledger::FabricPeerTraces::BlockDecodedCallback")
             .AddTraceSource("BlockTimed",
                             "How long the peer took to validate and to commit a block.",
                             MakeTraceSourceAccessor(&FabricPeer::blockTimed),
