@@ -10,6 +10,8 @@
 #   cores in about 1,240 syncs per second.
 # - ValidateBlock: an isolated peer validated a block of one transaction in less than 1 ms, and each further transaction
 #   took 0.8 ms of CPU time. That leaves at most 0.2 ms for the block; the value is half of that.
+# - DecodeTransaction: in examples/calibrate/peer-80tps.log.gz, the time between the two logged stages is 0.9 times that
+#   of the state validation, which took 25 us per transaction on the isolated peer.
 # - SleeperCredit: with a credit, orderers overtake busy peers, and Submit and Raft's decisions are too fast under load.
 # - Garbage collection: the runs have no stalls of 200 ms; in raft4-50tps, the slowest Endorse took 34 ms.
 # - fabric-gateway-node, fabric-network: tools/measure_node_sdks.py, with Node.js 20 and the SDKs 1.10.1 and 2.2.20 on a
@@ -56,6 +58,7 @@ peer:
   GatewayNotify: 46200ns
   ValidateTransaction: 205us
   ValidateByte: 40ns
+  DecodeTransaction: 23us
   StateValidateTransaction: 15us
   AppendTransaction: 14us
   CommitByte: 12ns

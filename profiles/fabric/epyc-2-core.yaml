@@ -4,8 +4,11 @@
 #   iot-ledger calibrate --fabric fabric-runs --fabric fabric-runs-again -o ../../../profiles/fabric/epyc-2-core.yaml
 #
 # It fits `factors`, `network` and the costs of waking up, and writes `measured`. The values that it starts from:
-# - Validation and commit were measured on an isolated peer with two threads. Validation took 0.607 ms per transaction
-#   and 1.6 ms per block, commit 0.184 ms and 3.7 ms.
+# - Validation and commit were measured on an isolated peer with two threads (fabric-runs/replay.csv). Validation took
+#   0.607 ms per transaction, and commit 0.184 ms. The costs per block are what remains of a block of one transaction:
+#   0.45 ms of validation, and 3.45 ms of commit with its four syncs and wake-ups.
+# - DecodeTransaction: in the first network's blocks of 100, the time between the two logged stages was 0.54 times that
+#   of the state validation, which took 63 us per transaction on the isolated peer. The value is 34 us over factors.Commit.
 # - A sync took 0.44 ms for 4 KB, 0.52 ms for 64 KB and 1.15 ms for 700 KB. SyncCost is the kernel's CPU time in a run,
 #   divided by its syncs: 0.4 to 1.0 ms.
 # - Costs per byte are from 64,000 B compared with 100 B. Such a read took 4.4 ms more in the chaincode, 1.0 ms in the
@@ -59,6 +62,7 @@ peer:
   GatewayNotify: 132us
   ValidateTransaction: 205us
   ValidateByte: 40ns
+  DecodeTransaction: 28us
   StateValidateTransaction: 15us
   AppendTransaction: 14us
   CommitByte: 12ns
@@ -66,13 +70,13 @@ peer:
   WriteHistoryTransaction: 37us
   PrivateWriteSet: 50us
   BlockByte: 6ns
-  ReceiveBlock: 877us
+  ReceiveBlock: 2500us
   GossipMessage: 194us
-  ValidateBlock: 1400us
-  AppendBlock: 400us
+  ValidateBlock: 450us
+  AppendBlock: 850us
   IndexBlock: 300us
   WriteState: 100us
-  WriteHistory: 1200us
+  WriteHistory: 100us
 orderer:
   BroadcastCost: 574us
   BroadcastKilobyteCost: 20us
@@ -126,8 +130,8 @@ factors:
   Validation: 0.896
   Commit: 1.21
   Disk: 0.673
-  Endorsement: 1.04
-  Chaincode: 1.04
+  Endorsement: 0.987
+  Chaincode: 1.12
   Ordering: 1.08
   Client: 1.0
 network:

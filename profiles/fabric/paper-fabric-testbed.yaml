@@ -50,6 +50,7 @@ peer:
   GatewayNotify: 132us
   ValidateTransaction: 205us
   ValidateByte: 40ns
+  DecodeTransaction: 28us
   StateValidateTransaction: 15us
   AppendTransaction: 14us
   CommitByte: 12ns
@@ -57,13 +58,13 @@ peer:
   WriteHistoryTransaction: 37us
   PrivateWriteSet: 50us
   BlockByte: 6ns
-  ReceiveBlock: 877us
+  ReceiveBlock: 2500us
   GossipMessage: 194us
-  ValidateBlock: 1400us
-  AppendBlock: 400us
+  ValidateBlock: 450us
+  AppendBlock: 850us
   IndexBlock: 300us
   WriteState: 100us
-  WriteHistory: 1200us
+  WriteHistory: 100us
 orderer:
   BroadcastCost: 574us
   BroadcastKilobyteCost: 20us
