@@ -436,7 +436,7 @@ LinuxTcpSocket::UndoTimeout()
     // ns-3's buffer forgets that segments are lost only if it takes them for unsent.
     m_txBuffer->ResetSentList();
     auto begin = m_txBuffer->HeadSequence();
-    for (const auto end : m_sentEnds)
+    for (const auto& end : m_sentEnds)
     {
         m_txBuffer->CopyFromSequence(end - begin, begin);
         begin = end;
