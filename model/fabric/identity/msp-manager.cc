@@ -138,7 +138,7 @@ void
 MspManager::SetDefinitions(std::vector<MspDefinition> definitions)
 {
     m_organizations = Organizations::Share(std::move(definitions));
-    m_cache.Clear();
+    m_caches.clear();
 }
 
 bool
@@ -191,7 +191,12 @@ MspManager::Identity
 MspManager::Deserialize(const SharedBytes& serialized, int64_t epoch, MspJudgement* judgement)
 {
     auto [identity, verdict, cacheKey] = m_organizations->Find(serialized);
-    const bool isCached = identity && m_cache.Touch(cacheKey);
+    bool isCached = false;
+    if (identity)
+    {
+        auto& cache = m_caches.try_emplace(identity->GetMspId(), CACHE_SIZE).first->second;
+        isCached = cache.Touch(cacheKey);
+    }
     if (identity && epoch != NO_TIME && epoch >= identity->GetNotAfter())
     {
         identity = nullptr;

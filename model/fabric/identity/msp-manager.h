@@ -14,6 +14,7 @@
 
 #include <cstddef>
 #include <limits>
+#include <map>
 #include <memory>
 #include <string>
 #include <unordered_map>
@@ -85,8 +86,8 @@ struct MspJudgement
  * Only endorsers that are called by others, and orderers, also ask whether an identity has expired:
  * they pass a time.
  *
- * A cache holds 100 valid identities (msp/cache). Judging one of them costs nothing, any other
- * identity one verification of a certificate chain.
+ * Each organisation has a cache of 100 valid identities (common/channelconfig/msp.go, ProposeMSP).
+ * Judging one of them costs nothing, any other identity one verification of a certificate chain.
  *
  * Source: Hyperledger Fabric v2.4.3, msp/mspmgrimpl.go, msp/mspimplvalidate.go, msp/cache/cache.go,
  * core/handlers/auth/filter/expiration.go and orderer/common/msgprocessor/expiration.go.
@@ -103,7 +104,7 @@ class MspManager
 
     explicit MspManager(std::vector<MspDefinition> definitions);
 
-    /// Replaces the organisations, as a configuration block may, and empties the cache.
+    /// Replaces the organisations, as a configuration block may, and empties their caches.
     void SetDefinitions(std::vector<MspDefinition> definitions);
 
     /**
@@ -133,8 +134,8 @@ class MspManager
   private:
     class Organizations;
 
-    std::shared_ptr<Organizations> m_organizations; //!< shared by the nodes that have the same
-    SecondChanceCache m_cache{CACHE_SIZE};          //!< decides which judgements cost time
+    std::shared_ptr<Organizations> m_organizations;    //!< shared by the nodes that have the same
+    std::map<std::string, SecondChanceCache> m_caches; //!< by MSP; what they hold costs no time
 };
 
 } // namespace iotledger

@@ -183,6 +183,30 @@ TEST_F(MspManagerTest, ChargesAgainForMoreIdentitiesThanTheCacheHolds)
     EXPECT_TRUE(isCached(50));
 }
 
+// Fabric v2.4.9, common/channelconfig/msp.go: ProposeMSP wraps each MSP in a cache.
+TEST_F(MspManagerTest, EachOrganisationHasACacheOfItsOwn)
+{
+    MspManager msps(m_consortium.MakeConfig().GetMsps());
+    std::vector<SharedBytes> identities;
+    for (auto* organization : {&m_consortium.org1, &m_consortium.org2})
+    {
+        for (int i = 0; i < 100; i++)
+        {
+            const auto name = "User" + std::to_string(i);
+            const auto signer = organization->Issue(name, FabricRole::CLIENT, m_consortium.crypto);
+            identities.push_back(signer.GetIdentity().Serialize());
+            msps.Deserialize(identities.back(), MspManager::NO_TIME);
+        }
+    }
+
+    for (const auto& identity : identities)
+    {
+        MspJudgement judgement;
+        msps.Deserialize(identity, MspManager::NO_TIME, &judgement);
+        EXPECT_TRUE(judgement.isCached);
+    }
+}
+
 TEST(MspDefinition, ComesBackFromItsBytes)
 {
     TestConsortium consortium;
