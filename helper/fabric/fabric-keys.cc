@@ -335,8 +335,7 @@ DescribeFabric()
         Attribute("fabric.gossip.reconnectInterval", "FabricPeer", "ReconnectInterval")
             .OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Attribute("fabric.gossip.pullInterval", "FabricPeer", "PullInterval")
-            .OnlyWith({{"fabric.gossip.enabled", "true"}})
-            .OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}}),
+            .OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Attribute("fabric.gossip.maxPropagationBurstLatency", "FabricPeer",
             "MaxPropagationBurstLatency").OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}}),
         Attribute("fabric.gossip.maxPropagationBurstSize", "FabricPeer", "MaxPropagationBurstSize")

@@ -12,6 +12,7 @@
 #include "ns3/network-description.h"
 #include "ns3/shared-network.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <vector>
@@ -21,34 +22,39 @@ namespace ns3
 namespace iotledger
 {
 
-void
-WatchGossipLoad(SharedNetwork& network, const FabricNetwork& fabric)
+namespace
 {
-    GossipRoster* const roster = fabric.GetRoster();
-    if (!roster)
+
+using GossipingPeers = std::vector<Ptr<FabricPeer>>;
+
+/// @return gossip's busy time of the cores of a host, and the longest backlog of its peers.
+ResourceLoad
+ReadGossipCpu(const GossipingPeers& residents)
+{
+    Time cpu;
+    Time backlog;
+    for (const auto& peer : residents)
     {
-        return;
+        const auto usage = peer->GetGossipUsage();
+        cpu += usage.cpu;
+        backlog = std::max(backlog, usage.backlog);
     }
+    const auto host = residents.front()->GetEnvironment().process->GetHost();
+    return {host->GetCoreTime(cpu) / static_cast<int64_t>(host->GetCores()),
+            host->GetCoreTime(backlog)};
+}
+
+void
+WatchRoster(SharedNetwork& network, GossipRoster* roster)
+{
     roster->SetNetwork([topology = network.topology](uint32_t a, uint32_t b) {
         return topology->Connects(a, b) && !NetworkCuts::Separates(a, b);
     });
     network.faults.Watch([roster](const NodeFault&, bool /* begins */) { roster->NoteChange(); });
-
-    struct Residents
+    for (uint32_t place = 0; place < roster->peers.GetAll().size(); ++place)
     {
-        Ptr<Host> host;
-        std::vector<uint32_t> places;
-    };
-
-    std::map<std::string, Residents> machines; // by name
-    uint32_t place = 0;
-    for (const auto& participant : fabric.GetParticipants())
-    {
-        if (participant.role != "peer")
-        {
-            continue;
-        }
-        const auto& name = participant.environment.name;
+        const auto& endpoint = roster->peers.GetAll()[place].name;
+        const auto name = endpoint.substr(0, endpoint.rfind(':'));
         const auto watch = [&](const char* kind, const std::optional<DataRate>& rate) {
             if (!rate)
             {
@@ -62,19 +68,40 @@ WatchGossipLoad(SharedNetwork& network, const FabricNetwork& fabric)
         const auto& link = network.description->Get(name).link;
         watch("gossip-sending", link.rate);
         watch("gossip-receiving", link.downRate ? link.downRate : link.rate);
-        machines[participant.machine.name].host = participant.machine.host;
-        machines[participant.machine.name].places.push_back(place++);
+    }
+}
+
+} // namespace
+
+void
+WatchGossipLoad(SharedNetwork& network, const FabricNetwork& fabric)
+{
+    if (GossipRoster* const roster = fabric.GetRoster())
+    {
+        WatchRoster(network, roster);
+    }
+    std::map<std::string, GossipingPeers> machines; // by name
+    auto participant = fabric.GetParticipants().begin() + fabric.GetOrderers().size();
+    for (const auto& peer : fabric.GetPeers())
+    {
+        const auto& machine = participant++->machine;
+        if (!peer->isGossipEnabled)
+        {
+            continue;
+        }
+        machines[machine.name].push_back(peer);
+        if (machine.host->GetCores() > 1) // as for the kind thread
+        {
+            network.load.WatchBusyTime("gossip-thread",
+                                       peer->GetEnvironment().name,
+                                       "peer",
+                                       [peer] { return peer->GetGossipUsage().thread; });
+        }
     }
     for (const auto& [name, residents] : machines)
     {
-        network.load.WatchBusyTime("gossip-cpu", name, "peer", [roster, residents = residents] {
-            Time charged;
-            for (const auto resident : residents.places)
-            {
-                charged += roster->GetEntry(resident).chargedCpu;
-            }
-            const auto& host = *residents.host;
-            return host.GetCoreTime(charged) / static_cast<int64_t>(host.GetCores());
+        network.load.WatchLoad("gossip-cpu", name, "peer", [residents = residents] {
+            return ReadGossipCpu(residents);
         });
     }
 }

@@ -15,8 +15,8 @@ namespace iotledger
 class FabricNetwork;
 struct SharedNetwork;
 
-/// If membership gossip is a load, tells it which peers the faults of a run separate, and has
-/// load.csv show its share of their hosts and links. Internal.
+/// Has load.csv show the share and the backlog of membership gossip at the peers. If it is a load,
+/// also tells it which peers the faults of a run separate. Internal.
 void WatchGossipLoad(SharedNetwork& network, const FabricNetwork& fabric);
 
 } // namespace iotledger

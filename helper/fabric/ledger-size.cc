@@ -124,13 +124,13 @@ CountGossip(const ScenarioPoint& point)
     }
     const auto peers = static_cast<uint32_t>(CountPeers(point));
     const auto fanout = static_cast<uint32_t>(point.GetCount("fabric.gossip.propagatePeerNum"));
-    const auto countCopies = [&](const std::string& interval, bool isPulled) { // [1/s] at a peer
-        return GossipSpread({peers, peers, peers}, fanout, isPulled).receptions /
+    const auto countCopies = [&](const std::string& interval) { // [1/s] at a peer
+        return GossipSpread({peers, peers, peers}, fanout).receptions /
                point.GetTime("fabric.gossip." + interval).GetSeconds();
     };
     const auto channels = static_cast<double>(point.GetCount("fabric.channels"));
-    const double copies = countCopies("aliveTimeInterval", false) +
-                          channels * countCopies("publishStateInfoInterval", true);
+    const double copies =
+        countCopies("aliveTimeInterval") + channels * countCopies("publishStateInfoInterval");
     if (ExchangesMessages(point))
     {
         work.gossipConnections = peers * (peers - 1.0);

@@ -35,7 +35,7 @@ SATURATED = 0.99  # the utilization that counts as 1 under a regular load. Our c
 Z_995 = 2.576  # the quantile of the normal distribution for `intervals.DECIDING`
 RESOURCES = ("cpu", "thread", "disk", "sending", "receiving", "trunk")  # kinds of load.csv
 # The kinds whose work need not belong to an operation of a flow, as in a program's inbox.
-SAMPLED_QUEUES = (*RESOURCES, "inbox", "unread")
+SAMPLED_QUEUES = (*RESOURCES, "inbox", "unread", "gossip-cpu")
 
 Numbers = NDArray[np.float64]
 

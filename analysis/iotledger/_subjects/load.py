@@ -53,6 +53,7 @@ NAMES = {
     "offline": "the queue for offline subscribers at {}",
     "scheduling": "the scheduling delay of {}",
     "unread": "the program of {}",
+    "gossip-cpu": "the gossip queue of {}",
 }
 FAMILIES = {
     "core": ("cpu", "thread"),
@@ -82,8 +83,8 @@ class Load(Subject):
             place = ordering.where(tables, pd.DataFrame({"point": sorted(saturated)}))
             yield (
                 f"membership gossip saturates {NAMES[use.kind].format(use.node)}{place}. This "
-                "limit of Fabric grows with the peers. As a load, gossip does not queue without "
-                "bound, so latency and failures may be too low there; see doc/many-peers.rst"
+                "limit of Fabric grows with the peers that gossip. To leave some of them out, set "
+                "fabric.organizations[].endorsingPeers; see doc/many-peers.rst"
             )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -157,7 +158,7 @@ class Use(NamedTuple):
     # The range of `busy` that the samples allow, since the first and last reach beyond the period.
     low: float = 0.0
     high: float = 0.0
-    gossip: float = 0.0  # the share of the busy time that membership gossip takes, if it is a load
+    gossip: float = 0.0  # the share of the busy time that membership gossip takes
 
     @property
     def name(self) -> str:
@@ -269,8 +270,8 @@ def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
 
 
 def _add_gossip(found: dict[tuple[str, str], Use]) -> None:
-    """Make the load of membership gossip a share of the peers' CPUs and links."""
-    for kind in ("cpu", "sending", "receiving"):
+    """Make the load of membership gossip a share of the peers' CPUs, threads and links."""
+    for kind in ("cpu", "thread", "sending", "receiving"):
         gossip = found.pop((f"gossip-{kind}", "peer"), None)
         if gossip and (key := _find_resource(found, kind, gossip.node)):
             found[key] = found[key]._replace(gossip=min(gossip.busy / found[key].busy, 1.0))

@@ -167,8 +167,9 @@ FabricPeer::GetTypeId()
                           MakeTimeAccessor(&FabricPeer::reconnectInterval),
                           MakeTimeChecker(shortest))
             .AddAttribute("PullInterval",
-                          "Interval at which a peer asks other peers of its organization for "
-                          "missing blocks. Source: core.yaml, peer.gossip.pullInterval.",
+                          "Interval at which a peer asks other peers for the members that they "
+                          "know and, with block gossip, for missing blocks. Source: core.yaml, "
+                          "peer.gossip.pullInterval.",
                           TimeValue(Seconds(4)),
                           MakeTimeAccessor(&FabricPeer::pullInterval),
                           MakeTimeChecker(shortest))
@@ -446,6 +447,7 @@ FabricPeer::AssignStreams(int64_t first)
 void
 FabricPeer::Crash()
 {
+    m_gossipUsage = GetGossipUsage();
     if (const auto running = std::exchange(m_running, nullptr))
     {
         running->ReportCommits();
@@ -518,6 +520,15 @@ ResourceLoad
 FabricPeer::GetPrivateDataLoad() const
 {
     return m_running ? m_running->GetPrivateDataLoad() : ResourceLoad();
+}
+
+GossipUsage
+FabricPeer::GetGossipUsage() const
+{
+    auto usage = m_running ? m_running->GetGossipUsage() : GossipUsage();
+    usage.cpu += m_gossipUsage.cpu;
+    usage.thread += m_gossipUsage.thread;
+    return usage;
 }
 
 bool

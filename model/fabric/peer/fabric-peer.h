@@ -124,6 +124,8 @@ class FabricPeer : public Application,
     /// present one has; of the channel that has waited longest.
     ResourceLoad GetPrivateDataLoad() const;
 
+    GossipUsage GetGossipUsage() const; //!< since its first start
+
     /// @return whether it is running, and only its own backlog keeps it from committing @p block:
     /// it has received that block, or has yet to read on in the orderer's stream.
     bool IsCommitting(const std::string& channel, uint64_t block) const;
@@ -151,6 +153,7 @@ class FabricPeer : public Application,
     std::shared_ptr<PeerNode> m_running;                          //!< null: not running
     uint64_t m_incarnation{0}; //!< time of its last start [ns] since 1970-01-01 UTC
     bool m_isStopped{false};   //!< its stop time has come
+    GossipUsage m_gossipUsage; //!< until its last crash
 };
 
 } // namespace iotledger

@@ -14,8 +14,10 @@
 #include "ns3/block-hash.h"
 #include "ns3/class-log.h"
 #include "ns3/result-cache.h"
+#include "ns3/scale-time.h"
 #include "ns3/simulator.h"
 
+#include <algorithm>
 #include <memory>
 #include <set>
 #include <utility>
@@ -70,10 +72,10 @@ ReadAlive(const SharedBytes& envelope)
 SharedBytes
 WrapEnvelopes(fabric::GossipMessage::Tag tag,
               uint32_t content,
-              const std::map<std::string, SharedBytes, std::less<>>& envelopes)
+              const std::vector<SharedBytes>& envelopes)
 {
     ProtobufWriter elements;
-    for (const auto& [pkiId, envelope] : envelopes)
+    for (const auto& envelope : envelopes)
     {
         elements.Bytes(1, envelope);
     }
@@ -82,11 +84,25 @@ WrapEnvelopes(fabric::GossipMessage::Tag tag,
     return JoinProtoBytes({}, GOSSIP_PAYLOAD, message.Take());
 }
 
+/// @return an envelope that asks a peer for the members that it knows. @param alive of the sender
+SharedBytes
+WrapMembershipRequest(const SharedBytes& alive)
+{
+    fabric::GossipMessage message;
+    message.set_tag(fabric::GossipMessage::EMPTY);
+    DecodeMessage(*message.mutable_mem_req()->mutable_self_information(), alive);
+    return WrapGossip(message);
+}
+
 } // namespace
 
-GossipExchange::GossipExchange(GossipSelf& self, GossipComm& comm, const PeerList& peers)
+GossipExchange::GossipExchange(GossipSelf& self,
+                               GossipCpu& cpu,
+                               GossipComm& comm,
+                               const PeerList& peers)
     : m_self(self),
       m_runtime(self.runtime),
+      m_cpu(cpu),
       m_comm(comm),
       m_peers(peers)
 {
@@ -104,6 +120,7 @@ GossipExchange::Start()
     m_runtime.Every(settings.reconnectInterval, [this] { Reconnect(); });
     m_runtime.Every(settings.stateInfoInterval, [this] { SendStates(); });
     m_runtime.Every(settings.stateInfoInterval, [this] { AskStates(); });
+    m_runtime.Every(settings.pullInterval, [this] { AskMembers(); });
 }
 
 bool
@@ -117,18 +134,16 @@ GossipExchange::Handle(const SharedBytes& envelope, GossipOrigin& origin)
     };
     if (has(GOSSIP_ALIVE))
     {
-        HandleAlive(envelope, origin);
+        HandleAlive(envelope, origin, Arrival::PUSHED);
     }
     else if (has(GOSSIP_STATE))
     {
-        HandleState(envelope, origin);
+        HandleStates({envelope}, origin, Arrival::PUSHED);
     }
     else if (has(GOSSIP_SNAPSHOT))
     {
-        for (const auto& state : ReadProtoRepeated(share({GOSSIP_PAYLOAD, GOSSIP_SNAPSHOT})))
-        {
-            HandleState(state, origin);
-        }
+        const auto snapshot = share({GOSSIP_PAYLOAD, GOSSIP_SNAPSHOT});
+        HandleStates(ReadProtoRepeated(snapshot), origin, Arrival::IN_ANSWER);
     }
     else if (has(Message::kStateInfoPullReqFieldNumber))
     {
@@ -149,13 +164,14 @@ GossipExchange::Handle(const SharedBytes& envelope, GossipOrigin& origin)
         const auto response = share({GOSSIP_PAYLOAD, Message::kMemResFieldNumber});
         for (const auto& alive : ReadProtoRepeated(response))
         {
-            HandleAlive(alive, origin);
+            HandleAlive(alive, origin, Arrival::IN_ANSWER);
         }
     }
     else
     {
         return false;
     }
+    m_cpu.Count(m_runtime.costs.gossipMessage); // GossipService has run it
     return true;
 }
 
@@ -227,7 +243,7 @@ GossipExchange::IsMate(const GossipOrigin& origin) const
 }
 
 void
-GossipExchange::HandleAlive(const SharedBytes& envelope, GossipOrigin& origin)
+GossipExchange::HandleAlive(const SharedBytes& envelope, GossipOrigin& origin, Arrival arrival)
 {
     const auto claim = ReadAlive(envelope);
     if (!claim)
@@ -239,73 +255,114 @@ GossipExchange::HandleAlive(const SharedBytes& envelope, GossipOrigin& origin)
     {
         origin.pkiId = pkiId; // the peer at the other end introduces itself first
     }
-    if (pkiId == m_self.GetPkiId() || !m_membership.IsNews(pkiId, member.made))
+    const auto pushed = m_pushed.find(pkiId);
+    const bool isKnown = pushed != m_pushed.end();
+    if (isKnown && !(pushed->second < member.made) && arrival != Arrival::IN_REQUEST)
     {
         return;
     }
     Time cost;
-    const bool isGenuine = Verify(member.identity, shared, cost);
-    m_runtime.Run(cost, [this, isGenuine, claim, heard = Simulator::Now(), source = origin.pkiId] {
+    if (!Verify(member, shared, &GossipChecks::alive, cost) || pkiId == m_self.GetPkiId())
+    {
+        m_cpu.Run(cost, [] {});
+        return;
+    }
+    // A simulated peer starts by asking all others, where Fabric asks a few. So the first message
+    // of a peer counts as pushed, or it would be verified again with each answer.
+    if (arrival == Arrival::PUSHED || !isKnown)
+    {
+        m_pushed[pkiId] = member.made;
+    }
+    m_cpu.Run(cost, [this, claim, arrival, heard = Simulator::Now(), source = origin.pkiId] {
         auto told = claim->member;
         told.heard = heard;
-        if (isGenuine && m_membership.Hear(claim->pkiId, told))
+        if (m_membership.Hear(claim->pkiId, told))
         {
             m_alive[claim->pkiId] = claim->envelope;
-            Spread(claim->envelope, claim->pkiId, source);
+        }
+        if (arrival == Arrival::PUSHED)
+        {
+            Spread(claim->envelope, source);
         }
     });
 }
 
 void
-GossipExchange::HandleState(const SharedBytes& envelope, const GossipOrigin& origin)
+GossipExchange::HandleStates(const std::vector<SharedBytes>& envelopes,
+                             const GossipOrigin& origin,
+                             Arrival arrival)
 {
-    const auto bytes = PeekField(PeekGossip(envelope), {GOSSIP_STATE});
-    const auto about = PeekField(bytes, {fabric::StateInfo::kPkiIdFieldNumber});
-    for (const auto& [name, states] : m_states)
+    Time cost;
+    std::vector<News> news;
+    for (const auto& envelope : envelopes)
     {
-        const auto kept = states.latest.find(about);
-        if (kept != states.latest.end() && kept->second == envelope)
+        // A slice would keep a whole snapshot alive.
+        if (auto checked = CheckState(envelope.Detach(), cost))
         {
-            return;
+            news.push_back(std::move(*checked));
         }
     }
-    const std::string pkiId(about);
-    const auto* member = m_membership.Find(pkiId);
-    fabric::StateInfo info;
-    if (!member || !DecodeGossip(info, bytes))
+    m_cpu.RunInTurn(cost, [this, news = std::move(news), arrival, source = origin.pkiId] {
+        for (const auto& [channel, pkiId, state, envelope] : news)
+        {
+            m_membership.HearState(channel, pkiId, state);
+            KeepState(channel, pkiId, envelope);
+            if (arrival == Arrival::PUSHED)
+            {
+                Spread(envelope, source);
+            }
+        }
+    });
+}
+
+std::optional<GossipExchange::News>
+GossipExchange::CheckState(const SharedBytes& envelope, Time& cost)
+{
+    const auto bytes = PeekField(PeekGossip(envelope), {GOSSIP_STATE});
+    const std::string pkiId(PeekField(bytes, {fabric::StateInfo::kPkiIdFieldNumber}));
+    const bool isOwn = pkiId == m_self.GetPkiId();
+    const auto* member = isOwn ? &m_self.GetMember() : m_membership.Find(pkiId);
+    if (!member || !Verify(*member, envelope, &GossipChecks::state, cost) || isOwn)
     {
-        return; // the peer is not known yet; its next message will do
+        return std::nullopt; // if the peer is not known yet, a later copy will do
     }
-    const auto channel = FindChannel(info.channel_mac(), pkiId);
+    for (const auto& [name, states] : m_states) // most are copies, which need no decoding
+    {
+        const auto kept = states.latest.find(pkiId);
+        if (kept != states.latest.end() && kept->second == envelope)
+        {
+            return std::nullopt;
+        }
+    }
+    fabric::StateInfo info;
+    const auto channel = DecodeGossip(info, bytes) ? FindChannel(info.channel_mac(), pkiId) : "";
     GossipMembership::State state;
     state.made = {info.timestamp().inc_num(), info.timestamp().seq_num()};
-    if (channel.empty() || !m_membership.IsStateNews(channel, pkiId, state.made))
+    if (channel.empty() || !(m_states[channel].admitted[pkiId] < state.made))
     {
-        return;
+        return std::nullopt;
     }
+    Verify(*member, envelope, &GossipChecks::admission, cost);
+    m_states[channel].admitted[pkiId] = state.made;
     state.height = info.properties().ledger_height();
     for (const auto& chaincode : info.properties().chaincodes())
     {
         state.chaincodes.push_back(chaincode.name());
     }
-    const auto alone = envelope.Detach(); // a slice would keep a whole snapshot alive
-    Time cost;
-    const bool isGenuine = Verify(member->identity, alone, cost);
-    m_runtime.Run(cost, [this, isGenuine, channel, pkiId, state, alone, source = origin.pkiId] {
-        if (isGenuine && m_membership.HearState(channel, pkiId, state))
-        {
-            KeepState(channel, pkiId, alone);
-            Spread(alone, pkiId, source);
-        }
-    });
+    return News{channel, pkiId, std::move(state), envelope};
 }
 
 void
 GossipExchange::HandleMembershipRequest(const SharedBytes& alive, GossipOrigin& origin)
 {
-    HandleAlive(alive, origin);
+    HandleAlive(alive, origin, Arrival::IN_REQUEST);
+    std::vector<SharedBytes> members{m_self.GetAlive()};
+    for (const auto* peer : m_membership.SelectAlive())
+    {
+        members.push_back(m_alive.at(peer->first));
+    }
     using Message = fabric::GossipMessage;
-    origin.reply(WrapEnvelopes(Message::EMPTY, Message::kMemResFieldNumber, m_alive));
+    origin.reply(WrapEnvelopes(Message::EMPTY, Message::kMemResFieldNumber, members));
 }
 
 void
@@ -319,8 +376,14 @@ GossipExchange::HandleStateRequest(std::string_view mac, const GossipOrigin& ori
     auto& states = m_states[channel];
     if (states.snapshot.IsEmpty())
     {
+        std::vector<SharedBytes> elements;
+        elements.reserve(states.latest.size());
+        for (const auto& [pkiId, envelope] : states.latest)
+        {
+            elements.push_back(envelope);
+        }
         const auto tag = fabric::GossipMessage::CHAN_OR_ORG;
-        states.snapshot = WrapEnvelopes(tag, GOSSIP_SNAPSHOT, states.latest);
+        states.snapshot = WrapEnvelopes(tag, GOSSIP_SNAPSHOT, elements);
     }
     origin.reply(states.snapshot);
 }
@@ -331,7 +394,7 @@ GossipExchange::SendAlive()
     IOT_LOG_DEBUG(GossipService, m_runtime.environment.name << " sends an alive message");
     const Time cost = m_self.SignAlive();
     m_alive[m_self.GetPkiId()] = m_self.GetAlive();
-    m_runtime.Run(cost, [this] { Spread(m_self.GetAlive(), m_self.GetPkiId(), ""); });
+    m_cpu.Run(cost, [this] { Spread(m_self.GetAlive(), ""); });
 }
 
 void
@@ -345,8 +408,24 @@ GossipExchange::SendStates()
         }
         const auto state = m_self.SignState(name);
         KeepState(name, m_self.GetPkiId(), state.value);
-        m_runtime.Run(state.cost, [this, state] { Spread(state.value, m_self.GetPkiId(), ""); });
+        m_cpu.Run(state.cost, [this, state] { Spread(state.value, ""); });
     }
+}
+
+void
+GossipExchange::AskMembers()
+{
+    if (m_membership.SelectAlive().empty())
+    {
+        return;
+    }
+    const auto alive = m_self.SignUnpushedAlive();
+    m_cpu.Run(alive.cost, [this, request = WrapMembershipRequest(alive.value)] {
+        for (const auto* peer : Pick(m_membership.SelectAlive()))
+        {
+            Send(peer->second.endpoint, request);
+        }
+    });
 }
 
 void
@@ -357,7 +436,7 @@ GossipExchange::AskStates()
         const auto request = m_self.MakeStateRequest(name);
         for (const auto* peer : Pick(m_membership.SelectAlive()))
         {
-            m_comm.Send(peer->second.endpoint, request);
+            Send(peer->second.endpoint, request);
         }
     }
 }
@@ -371,10 +450,7 @@ GossipExchange::Reconnect()
     }
     // Peers that are not known to be alive are asked for the members that they know. The answer
     // tells that they are alive.
-    fabric::GossipMessage message;
-    message.set_tag(fabric::GossipMessage::EMPTY);
-    DecodeMessage(*message.mutable_mem_req()->mutable_self_information(), m_self.GetAlive());
-    const auto request = WrapGossip(message);
+    const auto request = WrapMembershipRequest(m_self.GetAlive());
     std::set<std::string> silent;
     for (const auto& peer : m_peers.GetAll())
     {
@@ -387,7 +463,7 @@ GossipExchange::Reconnect()
     }
     for (const auto& endpoint : silent)
     {
-        m_comm.Send(endpoint, request);
+        Send(endpoint, request);
     }
 }
 
@@ -402,16 +478,20 @@ GossipExchange::KeepState(const std::string& channel,
 }
 
 bool
-GossipExchange::Verify(const std::string& identity, const SharedBytes& envelope, Time& cost)
+GossipExchange::Verify(const GossipMembership::Member& signer,
+                       const SharedBytes& envelope,
+                       double GossipChecks::*check,
+                       Time& cost)
 {
+    const double checks = m_self.GetChecks(signer.mspId == m_self.GetMember().mspId ? 1 : 0).*check;
     const SignedBytes claimed{
-        SharedBytes(identity),
+        SharedBytes(signer.identity),
         ShareProtoBytes(envelope, {GOSSIP_PAYLOAD}).value_or(SharedBytes()),
         ShareProtoBytes(envelope, {GOSSIP_SIGNATURE}).value_or(SharedBytes())};
     for (const auto& [name, channel] : m_self.channels) // one must know the signer's organisation
     {
         const auto verdict = channel->Verify(claimed, MspManager::NO_TIME);
-        cost += verdict.cost;
+        cost += verdict.cost + ScaleTime(verdict.signatureCost, std::max(checks - 1, 0.0));
         if (verdict.identity)
         {
             return true;
@@ -439,17 +519,22 @@ GossipExchange::FindChannel(std::string_view mac, const std::string& pkiId)
 }
 
 void
-GossipExchange::Spread(const SharedBytes& envelope,
-                       const std::string& about,
-                       const std::string& source)
+GossipExchange::Spread(const SharedBytes& envelope, const std::string& source)
 {
-    for (const auto* peer : Pick(m_membership.SelectAlive()))
+    const auto& peers = m_membership.SelectAlive();
+    const auto isOther = [&](uint32_t place) { return peers[place]->first != source; };
+    const auto count = static_cast<uint32_t>(peers.size());
+    for (const auto place : m_runtime.Sample(m_runtime.settings.propagationPeers, count, isOther))
     {
-        if (peer->first != about && peer->first != source)
-        {
-            m_comm.Send(peer->second.endpoint, envelope);
-        }
+        Send(peers[place]->second.endpoint, envelope);
     }
+}
+
+void
+GossipExchange::Send(const std::string& endpoint, const SharedBytes& envelope)
+{
+    m_cpu.Count(m_runtime.costs.gossipMessage); // GossipComm runs it
+    m_comm.Send(endpoint, envelope);
 }
 
 GossipMembership::Selection

@@ -34,9 +34,13 @@ constexpr uint64_t FILLER_PARTNERS = 8;
 
 } // namespace
 
-GossipLoad::GossipLoad(const GossipSelf& self, PlainGossipComm& comm, GossipRoster& roster)
+GossipLoad::GossipLoad(GossipSelf& self,
+                       GossipCpu& cpu,
+                       PlainGossipComm& comm,
+                       GossipRoster& roster)
     : m_self(self),
       m_runtime(self.runtime),
+      m_cpu(cpu),
       m_comm(comm),
       m_roster(roster),
       m_place(comm.GetPlace())
@@ -68,6 +72,7 @@ GossipLoad::Tick()
     const auto work = std::exchange(m_new, {});
     SendBytes(work);
     m_owed.Add(work, 1);
+    m_serial += DrawSerialCost(work);
     const bool hasKeptUp = m_finished >= std::exchange(m_due, m_submitted);
     if (hasKeptUp && m_batch.times.empty())
     {
@@ -82,7 +87,10 @@ GossipLoad::EnterIsland()
     m_collected = {};
     const auto peers = static_cast<uint32_t>(m_islands->Of(m_place).places.size());
     const uint32_t fanout = m_runtime.settings.propagationPeers;
-    m_hopDeviation = GossipSpread({peers, peers, peers}, fanout, false).hopDeviation;
+    m_hopDeviation = GossipSpread({peers, peers, peers}, fanout).hopDeviation;
+    const auto mates = m_roster.GetOrganization(m_self.GetMember().mspId).size();
+    const auto all = m_islands->numbers.size();
+    m_checks = m_self.GetChecks(static_cast<double>(mates) / static_cast<double>(all));
 }
 
 void
@@ -115,7 +123,7 @@ GossipLoad::SendBytes(const GossipWork& work)
     const double bytes =
         work.receptions * m_comm.GetStreamBytes(work.bytes / work.receptions, rate);
     m_comm.SendFiller(places[(position + distance) % places.size()], std::llround(bytes));
-    m_roster.NoteCharged(m_place, Time(), bytes);
+    m_roster.NoteCharged(m_place, bytes);
 }
 
 void
@@ -126,14 +134,15 @@ GossipLoad::PlanTasks()
         return;
     }
     const auto& host = *m_runtime.environment.process->GetHost();
-    Time cost = DrawCost(m_owed);
+    Time cost = DrawParallelCost(m_owed);
     const double capacity = LOAD_TICK * host.GetCores();
     const double share = std::min(1.0, capacity / host.GetCoreTime(cost).GetSeconds());
     GossipWork work;
     work.Add(m_owed, share);
     m_owed.Add(work, -1);
+    m_cpu.SetPutOff(ScaleTime(cost, (1 - share) / host.GetCores()));
     cost = ScaleTime(cost, share);
-    m_roster.NoteCharged(m_place, cost, 0);
+    m_cpu.Count(cost);
 
     const auto round = [this](double number) { // at random, so that the mean is kept
         return std::max<uint32_t>(1, static_cast<uint32_t>(number + m_runtime.DrawShare()));
@@ -175,6 +184,10 @@ GossipLoad::HandleArrival()
     const auto finish = m_runtime.Guard([this, merged, began = DirectSimulator::GetSteps()] {
         ++m_finished;
         m_stays += static_cast<double>(DirectSimulator::GetSteps() - began) / merged;
+        if (m_serial.IsStrictlyPositive()) // as after a real copy, the process is awake
+        {
+            m_cpu.RunInTurn(std::exchange(m_serial, Time()), [] {});
+        }
     });
     m_runtime.environment.process->SubmitMerged(m_batch.each, merged, finish);
     m_batch.times.pop_back();
@@ -185,19 +198,40 @@ GossipLoad::HandleArrival()
 }
 
 Time
-GossipLoad::DrawCost(const GossipWork& work) const
+GossipLoad::DrawParallelCost(const GossipWork& work) const
+{
+    const Time checks =
+        DrawChecksCost(work.alive * m_checks.alive, work.alive * m_roster.GetMisses().atRandom);
+    return ScaleTime(m_runtime.costs.gossipMessage, work.receptions + work.sends) + checks +
+           m_comm.DrawCostOfBytes(static_cast<uint64_t>(work.bytes));
+}
+
+Time
+GossipLoad::DrawSerialCost(const GossipWork& work) const
+{
+    // The copies of one push come close together, so only the first can miss the cache.
+    const auto& misses = m_roster.GetMisses();
+    return DrawChecksCost((work.pushed + work.listed) * m_checks.state +
+                              work.admitted * m_checks.admission,
+                          work.admitted * misses.atRandom + work.listed * misses.inTurn);
+}
+
+Time
+GossipLoad::DrawChecksCost(double signatures, double certificates) const
 {
     auto& crypto = *m_runtime.environment.crypto;
-    const auto size = static_cast<uint64_t>(work.bytes / work.receptions);
-    Time verification = crypto.DrawSignatureCost(CryptoOperation::ECDSA_P256_VERIFY, size);
-    const auto peers = static_cast<double>(m_islands->numbers.size());
-    if (const double uncached = 1 - MspManager::CACHE_SIZE / peers; uncached > 0)
+    Time cost;
+    if (signatures > 0)
     {
-        verification += ScaleTime(MspManager::DrawCost({MspVerdict::VALID}, crypto), uncached);
+        const auto size = m_self.GetAlive().GetSize();
+        cost += ScaleTime(crypto.DrawSignatureCost(CryptoOperation::ECDSA_P256_VERIFY, size),
+                          signatures);
     }
-    return ScaleTime(m_runtime.costs.gossipMessage, work.receptions + work.sends) +
-           ScaleTime(verification, work.verifications) +
-           m_comm.DrawCostOfBytes(static_cast<uint64_t>(work.bytes));
+    if (certificates > 0)
+    {
+        cost += ScaleTime(MspManager::DrawCost({MspVerdict::VALID}, crypto), certificates);
+    }
+    return cost;
 }
 
 double

@@ -7,6 +7,7 @@
 #ifndef GOSSIP_LOAD_H
 #define GOSSIP_LOAD_H
 
+#include "gossip-cpu.h"
 #include "gossip-roster.h"
 #include "gossip-self.h"
 #include "plain-gossip-comm.h"
@@ -29,7 +30,7 @@ namespace iotledger
  * would arrive, since much of a peer's CPU time is spent on waking up. The copies of one message
  * arrive close together, at logistically distributed times. Above MOST_TASKS, several
  * copies are merged into a task (Process::SubmitMerged), so a peer's events do not grow with the
- * number of peers.
+ * number of peers. The StateInfo of a tick is verified in one task, on the thread of GossipCpu.
  *
  * Work that the host cannot keep up with is put off, so that it does not queue ahead of all other
  * work without limit. Fabric's buffers for gossip are bounded, too (core.yaml, recvBuffSize).
@@ -40,7 +41,7 @@ class GossipLoad
     /// [1/s] Our choice. Fewer tasks cost less to simulate, but underestimate the wake-ups.
     static constexpr double MOST_TASKS = 60;
 
-    GossipLoad(const GossipSelf& self, PlainGossipComm& comm, GossipRoster& roster);
+    GossipLoad(GossipSelf& self, GossipCpu& cpu, PlainGossipComm& comm, GossipRoster& roster);
 
     void Start();
 
@@ -62,21 +63,28 @@ class GossipLoad
     void PlanTasks();
     void AwaitArrival();
     void HandleArrival();
-    Time DrawCost(const GossipWork& work) const;
+    Time DrawParallelCost(const GossipWork& work) const;
+    Time DrawSerialCost(const GossipWork& work) const;
+
+    /// @return the CPU time of verifying so many signatures and certificates.
+    Time DrawChecksCost(double signatures, double certificates) const;
 
     /// @return [s] the scale of the logistic distribution of the times at which copies arrive.
     double GetSpreadScale() const;
 
-    const GossipSelf& m_self;
+    GossipSelf& m_self;
     const PeerRuntime& m_runtime;
+    GossipCpu& m_cpu;
     PlainGossipComm& m_comm;
     GossipRoster& m_roster;
     uint32_t m_place; //!< own
+    GossipChecks m_checks{};
 
     std::shared_ptr<GossipRoster::Islands> m_islands; //!< at the last tick
     GossipWork m_collected;                           //!< of these
     GossipWork m_new;                                 //!< since the last tick
     GossipWork m_owed;                                //!< whose tasks are not planned yet
+    Time m_serial;                                    //!< work that follows the next task
     uint64_t m_fillers{0};                            //!< sent so far
 
     double m_hopDeviation{0}; //!< in its island; see GossipSpread

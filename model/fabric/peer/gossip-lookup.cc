@@ -6,6 +6,7 @@
 
 #include "gossip-lookup.h"
 
+#include "gossip-spread.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -19,12 +20,23 @@ namespace ns3
 namespace iotledger
 {
 
-GossipLookup::GossipLookup(GossipSelf& self, PlainGossipComm& comm, GossipRoster& roster)
+namespace
+{
+
+constexpr double LIST_FIELD = 3; //!< [B] the tag and the length of each envelope in an answer
+
+} // namespace
+
+GossipLookup::GossipLookup(GossipSelf& self,
+                           GossipCpu& cpu,
+                           PlainGossipComm& comm,
+                           GossipRoster& roster)
     : m_self(self),
       m_runtime(self.runtime),
+      m_cpu(cpu),
       m_roster(roster),
       m_place(comm.GetPlace()),
-      m_load(self, comm, roster)
+      m_load(self, cpu, comm, roster)
 {
 }
 
@@ -54,6 +66,7 @@ GossipLookup::Start()
     });
     m_runtime.Every(settings.stateInfoInterval, [this] { SendStates(); });
     m_runtime.Every(settings.stateInfoInterval, [this] { AskStates(); });
+    m_runtime.Every(settings.pullInterval, [this] { AskMembers(); });
 }
 
 void
@@ -129,7 +142,7 @@ GossipLookup::IsMate(const GossipOrigin& origin) const
 void
 GossipLookup::SendAlive()
 {
-    m_runtime.Run(m_self.SignAlive(), [this] { Announce("", {{}, nullptr, m_self.GetAlive()}); });
+    m_cpu.Run(m_self.SignAlive(), [this] { Announce("", {{}, nullptr, m_self.GetAlive()}); });
 }
 
 void
@@ -146,9 +159,32 @@ GossipLookup::SendStates()
         GossipRoster::Announcement announcement{{}, nullptr, envelope.value};
         announcement.state.height = channel->GetHeight();
         announcement.state.chaincodes = channel->kept.names;
-        m_runtime.Run(envelope.cost,
-                      [this, name = name, announcement] { Announce(name, announcement); });
+        m_cpu.Run(envelope.cost,
+                  [this, name = name, announcement] { Announce(name, announcement); });
     }
+}
+
+void
+GossipLookup::AskMembers()
+{
+    const auto& settings = m_runtime.settings;
+    const auto peers = static_cast<uint32_t>(m_roster.GetIslands()->Of(m_place).places.size());
+    const double requests = std::min(settings.propagationPeers, peers - 1);
+    if (requests == 0)
+    {
+        return;
+    }
+    // The peer also answers as many requests as it sends. A request has the alive message of its
+    // sender, and an answer that of every peer.
+    const double rounds = settings.aliveInterval.GetSeconds() / settings.pullInterval.GetSeconds();
+    const auto aliveBytes = static_cast<double>(m_self.GetAlive().GetSize());
+    GossipWork work;
+    work.messages = requests + 1; // the answers come together
+    work.receptions = 2 * requests;
+    work.bytes = requests * (1 + peers) * (aliveBytes + LIST_FIELD);
+    work.sends = requests;
+    work.alive = requests * (1 + CountVerifiedMembers(peers, settings.propagationPeers, rounds));
+    m_load.Add(work);
 }
 
 void
@@ -164,8 +200,7 @@ GossipLookup::AskStates()
             continue;
         }
         // The peer also answers as many requests as it sends. An answer has every member's
-        // StateInfo, each with the tag and the length of a field.
-        constexpr double FIELD_HEADER = 3; // [B]
+        // StateInfo.
         const double members = island.members.at(channel);
         const double answers = requests * (members - 1) / others;
         const auto stateBytes = static_cast<double>(history.back().envelope.GetSize());
@@ -173,8 +208,9 @@ GossipLookup::AskStates()
         GossipWork work;
         work.messages = requests + 1; // the answers come together
         work.receptions = requests + answers;
-        work.bytes = requests * requestBytes + answers * members * (stateBytes + FIELD_HEADER);
+        work.bytes = requests * requestBytes + answers * members * (stateBytes + LIST_FIELD);
         work.sends = requests;
+        work.listed = answers * members;
         m_load.Add(work);
     }
 }

@@ -30,12 +30,13 @@ namespace iotledger
  *
  * Left out: the time that a message takes to spread, and the chance that it misses a peer. A peer
  * that starts knows at once, and at no cost, which peers it can reach. Peers that were separated
- * meet again with their next alive messages, not with the next attempt to reconnect.
+ * meet again with their next alive messages, not with the next attempt to reconnect. Membership
+ * requests cost their work, but do not keep a peer from expiring.
  */
 class GossipLookup : public GossipDiscovery
 {
   public:
-    GossipLookup(GossipSelf& self, PlainGossipComm& comm, GossipRoster& roster);
+    GossipLookup(GossipSelf& self, GossipCpu& cpu, PlainGossipComm& comm, GossipRoster& roster);
 
     void Start() override;
     void Stop() override;
@@ -48,6 +49,7 @@ class GossipLookup : public GossipDiscovery
   private:
     void SendAlive();
     void SendStates();
+    void AskMembers();
     void AskStates();
     void Announce(const std::string& channel, GossipRoster::Announcement announcement);
 
@@ -59,6 +61,7 @@ class GossipLookup : public GossipDiscovery
 
     GossipSelf& m_self;
     const PeerRuntime& m_runtime;
+    GossipCpu& m_cpu;
     GossipRoster& m_roster;
     uint32_t m_place; //!< own
     GossipLoad m_load;

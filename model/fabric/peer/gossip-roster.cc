@@ -8,6 +8,7 @@
 
 #include "gossip-spread.h"
 
+#include "ns3/msp-manager.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -24,8 +25,11 @@ GossipWork::Add(const GossipWork& work, double factor)
     messages += factor * work.messages;
     receptions += factor * work.receptions;
     bytes += factor * work.bytes;
-    verifications += factor * work.verifications;
     sends += factor * work.sends;
+    alive += factor * work.alive;
+    pushed += factor * work.pushed;
+    listed += factor * work.listed;
+    admitted += factor * work.admitted;
 }
 
 bool
@@ -48,6 +52,15 @@ GossipRoster::GossipRoster(PeerList peersOf, Ptr<Transport> transportOf)
     for (uint32_t place = 0; place < m_entries.size(); ++place)
     {
         m_organizations[peers.GetAll()[place].mspId].push_back(place);
+    }
+    const auto all = static_cast<double>(m_entries.size());
+    for (const auto& [mspId, places] : m_organizations)
+    {
+        if (places.size() > MspManager::CACHE_SIZE)
+        {
+            m_misses.atRandom += static_cast<double>(places.size() - MspManager::CACHE_SIZE) / all;
+            m_misses.inTurn += static_cast<double>(places.size()) / all;
+        }
     }
 }
 
@@ -98,16 +111,24 @@ GossipRoster::Announce(uint32_t place,
     auto& island = GetIslands()->Of(place);
     const auto reachable = static_cast<uint32_t>(island.places.size());
     const uint32_t relays = isState ? island.members[channel] : reachable;
-    const GossipSpread spread({reachable + island.missed, reachable, relays}, fanout, isState);
+    const GossipSpread spread({reachable + island.missed, reachable, relays}, fanout);
 
     GossipWork received;
     received.receptions = spread.receptions;
     received.bytes = spread.receptions * static_cast<double>(announcement.envelope.GetSize());
+    GossipWork relayed;
+    relayed.sends = spread.sends;
+    if (isState)
+    {
+        received.pushed = spread.receptions;
+        relayed.admitted = relays - 1; // those that it misses find it in a snapshot
+    }
+    else
+    {
+        relayed.alive = spread.reached + spread.echoes;
+    }
     island.ofAll.Add(received, 1.0 / reachable);
     island.ofAll.messages += 1;
-    GossipWork relayed;
-    relayed.verifications = spread.verifications;
-    relayed.sends = spread.sends;
     (isState ? island.ofMembers[channel] : island.ofAll).Add(relayed, 1.0 / relays);
 
     auto& entry = m_entries[place];
@@ -124,9 +145,8 @@ GossipRoster::Repeat(uint32_t place, const std::string& channel)
 }
 
 void
-GossipRoster::NoteCharged(uint32_t place, Time cpu, double bytes)
+GossipRoster::NoteCharged(uint32_t place, double bytes)
 {
-    m_entries[place].chargedCpu += cpu;
     m_entries[place].chargedBytes += bytes;
 }
 
@@ -185,6 +205,12 @@ const std::vector<uint32_t>&
 GossipRoster::GetOrganization(const std::string& mspId) const
 {
     return m_organizations.at(mspId);
+}
+
+const GossipRoster::Misses&
+GossipRoster::GetMisses() const
+{
+    return m_misses;
 }
 
 GossipRoster::Island

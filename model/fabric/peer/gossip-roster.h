@@ -30,11 +30,14 @@ namespace iotledger
 /// What membership gossip has one peer do, on average. Internal.
 struct GossipWork
 {
-    double messages{0};      //!< different ones, each of which comes in several copies
-    double receptions{0};    //!< of copies; the peer transmits as many
-    double bytes{0};         //!< [B] of these
-    double verifications{0}; //!< of signatures
-    double sends{0};         //!< also to peers that turn out to be unreachable
+    double messages{0};   //!< different ones, each of which comes in several copies
+    double receptions{0}; //!< of copies; the peer transmits as many
+    double bytes{0};      //!< [B] of these
+    double sends{0};      //!< also to peers that turn out to be unreachable
+    double alive{0};      //!< alive messages that it verifies
+    double pushed{0};     //!< copies of StateInfo that are pushed to it
+    double listed{0};     //!< StateInfo in the snapshots that it gets
+    double admitted{0};   //!< StateInfo that is new to it
 
     void Add(const GossipWork& work, double factor);
 };
@@ -95,7 +98,6 @@ class GossipRoster
         bool isRunning{false};
         History alive;
         std::map<std::string, History> states; //!< by the channels that it has joined
-        Time chargedCpu;                       //!< so far, on a core of speed 1
         double chargedBytes{0};                //!< [B] so far, in each direction of its link
     };
 
@@ -123,7 +125,7 @@ class GossipRoster
     /// Lets the present island of a peer learn its latest StateInfo, as peers do by asking.
     void Repeat(uint32_t place, const std::string& channel);
 
-    void NoteCharged(uint32_t place, Time cpu, double bytes);
+    void NoteCharged(uint32_t place, double bytes);
 
     /// @return the latest of @p history, made by @p origin, that has reached @p observer at or
     /// after @p since; null if there is none.
@@ -136,6 +138,15 @@ class GossipRoster
     const Entry& GetEntry(uint32_t place) const;
     const std::vector<uint32_t>& GetOrganization(const std::string& mspId) const; //!< its places
 
+    /// The shares of the checks of a peer's identity that miss the cache of its organisation.
+    struct Misses
+    {
+        double atRandom{0}; //!< if peers come in a random order
+        double inTurn{0};   //!< if all come in turn, as in a snapshot: each pushes out a later one
+    };
+
+    const Misses& GetMisses() const;
+
     const PeerList peers;
     const Ptr<Transport> transport;
 
@@ -144,6 +155,7 @@ class GossipRoster
     void Keep(History& history, Announcement announcement);
 
     Time m_memory;
+    Misses m_misses;
     Connects m_connects;
     std::vector<Entry> m_entries;
     std::map<std::string, std::vector<uint32_t>> m_organizations; //!< by MSP

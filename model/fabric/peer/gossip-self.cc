@@ -68,6 +68,14 @@ GossipSelf::TakeSequence()
 Time
 GossipSelf::SignAlive()
 {
+    const auto envelope = SignUnpushedAlive();
+    m_alive = envelope.value;
+    return envelope.cost;
+}
+
+Costed<SharedBytes>
+GossipSelf::SignUnpushedAlive()
+{
     fabric::GossipMessage message;
     message.set_tag(fabric::GossipMessage::EMPTY);
     auto& alive = *message.mutable_alive_msg();
@@ -76,9 +84,23 @@ GossipSelf::SignAlive()
     alive.mutable_timestamp()->set_inc_num(m_incarnation);
     alive.mutable_timestamp()->set_seq_num(TakeSequence());
     alive.set_identity(m_member.identity);
-    const auto envelope = Sign(message);
-    m_alive = envelope.value;
-    return envelope.cost;
+    return Sign(message);
+}
+
+GossipChecks
+GossipSelf::GetChecks(double mates)
+{
+    if (!m_readerChecks && !channels.empty())
+    {
+        const auto& policies = channels.begin()->second->kept.config->GetPolicies();
+        const auto readers = policies.Find("/Channel/Application/Readers");
+        const auto& identity = runtime.environment.signer->GetIdentity();
+        const Policy::Signers signers{std::make_shared<const FabricIdentity>(identity)};
+        m_readerChecks = readers ? readers->EvaluateSignedData(signers).verifications : 1;
+    }
+    const double byPolicy = m_readerChecks.value_or(1);
+    const double ofOthers = (1 - mates) * byPolicy;
+    return {2 * mates + ofOthers, mates + ofOthers, byPolicy};
 }
 
 const SharedBytes&

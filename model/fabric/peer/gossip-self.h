@@ -16,6 +16,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace ns3
@@ -25,6 +26,14 @@ namespace iotledger
 
 class PeerChannel;
 class PeerRuntime;
+
+/// How many signature verifications a peer makes for a message. Internal.
+struct GossipChecks
+{
+    double alive;     //!< for an alive message
+    double state;     //!< for each copy of a StateInfo
+    double admission; //!< in addition, for a StateInfo that is new
+};
 
 /**
  * @brief What a peer tells of itself by gossip: that it is alive, and how high its ledgers are.
@@ -54,6 +63,22 @@ class GossipSelf
     Time SignAlive();
     const SharedBytes& GetAlive() const; //!< @return the latest envelope; empty before the first
 
+    /// @return the envelope of a new alive message for a membership request, which is not pushed.
+    Costed<SharedBytes> SignUnpushedAlive();
+
+    /**
+     * @param mates the share of the messages whose signer is of this peer's organisation
+     * @return the mean verifications of a message
+     *
+     * An alive message has a second signature, over the internal endpoint, which only mates get.
+     * The channel's policy Readers admits each new StateInfo, and checks every signature of another
+     * organisation. It is taken to need as many verifications for any peer as for this one.
+     *
+     * Source: Hyperledger Fabric v2.4.9, gossip/protoext/signing.go (Verify),
+     * gossip/gossip/channel/channel.go (verifyStateInfoMsg) and internal/peer/gossip/mcs.go.
+     */
+    GossipChecks GetChecks(double mates);
+
     /// @return whether the ledger of @p channel has grown since its height was last signed.
     bool HasGrown(const std::string& channel) const;
 
@@ -77,6 +102,7 @@ class GossipSelf
     uint64_t m_sequence{0};
     SharedBytes m_alive;
     std::map<std::string, uint64_t> m_toldHeights; //!< by channel
+    std::optional<double> m_readerChecks;          //!< verifications of Readers; none: not known
 };
 
 } // namespace iotledger

@@ -32,18 +32,19 @@ GossipService::GossipService(const PeerRuntime& runtime,
     : m_runtime(runtime),
       m_peers(peers),
       m_self(runtime, channels, incarnation),
+      m_cpu(runtime),
       m_onBlock(std::move(block))
 {
     if (roster)
     {
         auto comm = std::make_unique<PlainGossipComm>(runtime, *roster);
-        m_discovery = std::make_unique<GossipLookup>(m_self, *comm, *roster);
+        m_discovery = std::make_unique<GossipLookup>(m_self, m_cpu, *comm, *roster);
         m_comm = std::move(comm);
     }
     else
     {
         m_comm = std::make_unique<GrpcGossipComm>(m_self, peers);
-        m_discovery = std::make_unique<GossipExchange>(m_self, *m_comm, peers);
+        m_discovery = std::make_unique<GossipExchange>(m_self, m_cpu, *m_comm, peers);
     }
 }
 
@@ -72,6 +73,12 @@ const GossipDiscovery&
 GossipService::GetDiscovery() const
 {
     return *m_discovery;
+}
+
+GossipUsage
+GossipService::GetUsage() const
+{
+    return m_cpu.GetUsage();
 }
 
 uint64_t

@@ -10,6 +10,7 @@
 #include "fabric-gossip.pb.h"
 #include "gossip-channel.h"
 #include "gossip-comm.h"
+#include "gossip-cpu.h"
 #include "gossip-discovery.h"
 #include "gossip-self.h"
 #include "peer-list.h"
@@ -80,6 +81,7 @@ class GossipService
     void Stop();
 
     const GossipDiscovery& GetDiscovery() const;
+    GossipUsage GetUsage() const;
 
     /// @return the height of this peer's ledger as it has last told others.
     uint64_t GetToldHeight(const std::string& channel) const;
@@ -114,6 +116,7 @@ class GossipService
     const PeerRuntime& m_runtime;
     const PeerList& m_peers;
     GossipSelf m_self;
+    GossipCpu m_cpu;
     std::unique_ptr<GossipComm> m_comm;
     std::unique_ptr<GossipDiscovery> m_discovery;
     BlockCallback m_onBlock;

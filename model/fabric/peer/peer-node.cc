@@ -250,6 +250,12 @@ PeerNode::GetPrivateDataLoad() const
     return most;
 }
 
+GossipUsage
+PeerNode::GetGossipUsage() const
+{
+    return m_gossip ? m_gossip->GetUsage() : GossipUsage();
+}
+
 bool
 PeerNode::IsCommitting(const std::string& channel, uint64_t block) const
 {

@@ -58,6 +58,7 @@ class PeerNode
     void ReportCommits(); //!< see FabricPeer::ReportCommits
 
     ResourceLoad GetPrivateDataLoad() const;             //!< see FabricPeer::GetPrivateDataLoad
+    GossipUsage GetGossipUsage() const;                  //!< since it started
     /// See FabricPeer::IsCommitting.
     bool IsCommitting(const std::string& channel, uint64_t block) const;
 

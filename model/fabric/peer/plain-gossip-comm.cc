@@ -167,7 +167,12 @@ PlainGossipComm::SendFiller(uint32_t place, uint64_t bytes)
 Time
 PlainGossipComm::GetDelay() const
 {
-    return m_fillers == 0 ? Time() : m_delays / m_fillers;
+    Time sum;
+    for (const auto& [place, delay] : m_delays)
+    {
+        sum += delay;
+    }
+    return m_delays.empty() ? Time() : sum / static_cast<int64_t>(m_delays.size());
 }
 
 PlainGossipComm::Link&
@@ -195,15 +200,16 @@ PlainGossipComm::Receive(const SharedBytes& message, const std::shared_ptr<Gossi
     ByteReader header(message.Slice(0, PLAIN_HEADER));
     header.U32();
     const uint32_t padding = header.U32();
-    const auto& sender = m_roster.GetEntry(header.U32());
+    const uint32_t place = header.U32();
     const Time sent = NanoSeconds(header.U64());
     const auto envelope = message.Slice(PLAIN_HEADER + padding);
     if (envelope.IsEmpty())
     {
-        m_delays += Simulator::Now() - sent;
-        ++m_fillers;
+        Time& shortest = m_delays.try_emplace(place, Time::Max()).first->second;
+        shortest = std::min(shortest, Simulator::Now() - sent);
         return;
     }
+    const auto& sender = m_roster.GetEntry(place);
     origin->pkiId = sender.pkiId;
     origin->mspId = sender.member.mspId;
     m_received(envelope, origin);

@@ -60,7 +60,9 @@ class PlainGossipComm : public GossipComm
     /// Sends bytes that mean nothing, unless the connection has a backlog.
     void SendFiller(uint32_t place, uint64_t bytes);
 
-    Time GetDelay() const; //!< @return the mean time that such bytes have taken to get here
+    /// @return the shortest time that such bytes have taken to get here, as a mean over their
+    /// senders. Many bytes take longer than one message would.
+    Time GetDelay() const;
 
   private:
     struct Link
@@ -84,8 +86,7 @@ class PlainGossipComm : public GossipComm
     std::map<uint32_t, Link> m_links;                   //!< to other peers, by place
     std::map<uint64_t, Ptr<MessageChannel>> m_accepted; //!< by number
     uint64_t m_accepts{0};
-    Time m_delays;        //!< sum over the fillers received
-    int64_t m_fillers{0}; //!< received
+    std::map<uint32_t, Time> m_delays; //!< the shortest of a filler, by the place of its sender
 };
 
 } // namespace iotledger
