@@ -107,7 +107,7 @@ CheckChaincodePrograms(const ScenarioPoint& scenario,
         }
         for (const auto& organization : organizations)
         {
-            for (uint32_t peer = 1; peer <= organization.peers; ++peer)
+            for (uint32_t peer = 1; peer <= organization.CountEndorsingPeers(); ++peer)
             {
                 processes.emplace(spec.name,
                                   NameProcessOwner(scenario, source, organization, peer));

@@ -239,7 +239,7 @@ class ChaincodePart : public SimulationPart
         for (uint32_t index = 0; index < organizations.size(); ++index)
         {
             const auto& organization = organizations[index];
-            for (uint32_t number = 1; number <= organization.peers; ++number)
+            for (uint32_t number = 1; number <= organization.CountEndorsingPeers(); ++number)
             {
                 const auto peer = organization.GetNodeName(number);
                 const auto owner = NameProcessOwner(scenario, source, organization, number);

@@ -342,6 +342,16 @@ CheckMembers(ScenarioPoint& point, const ScenarioValue& entry, const std::string
     uint64_t peers = 0;
     for (const auto& organization : organizations)
     {
+        if (collection.HasOrganization(organization.GetMspId()) &&
+            organization.endorsingPeers < organization.peers)
+        {
+            throw ScenarioError(entry.Find("policy")->location,
+                                key + ".policy",
+                                "members whose peers all endorse, because private data travels by "
+                                "gossip",
+                                organization.GetMspId(),
+                                "remove endorsingPeers from " + organization.name);
+        }
         peers += collection.AdmitsPeersOf(organization.GetMspId()) ? organization.peers : 0;
         if (!std::all_of(channels.begin(), channels.end(), [&organization](const auto& channel) {
                 return organization.IsMember(channel);

@@ -118,6 +118,34 @@ CheckGossip(ScenarioPoint& point)
     }
 }
 
+/// Refuses what a peer that only commits cannot do, since it has no gossip.
+void
+CheckCommittingPeers(const ScenarioPoint& point)
+{
+    std::set<std::string> committing;
+    for (const auto& organization : point.Get<LedgerSettings>().organizations)
+    {
+        for (auto peer = organization.peers; peer > organization.endorsingPeers; --peer)
+        {
+            committing.insert(organization.GetNodeName(peer));
+        }
+    }
+    for (const auto& gateway : point.Find("workload.gateways")->items)
+    {
+        if (committing.count(gateway.text) > 0)
+        {
+            RefuseValue(gateway,
+                        "workload.gateways",
+                        "peers within endorsingPeers, because a gateway finds endorsers by gossip");
+        }
+    }
+    if (!committing.empty() && point.GetText("fabric.gossip.orgLeader") == "first")
+    {
+        point.Refuse("fabric.gossip.orgLeader",
+                     "every, because the peers beyond endorsingPeers get no blocks by gossip");
+    }
+}
+
 void
 CheckExpiries(const LedgerSettings& ledger)
 {
@@ -291,6 +319,7 @@ CheckLedger(ScenarioPoint& point)
     point.Attempt({organizations, gateways}, [&] { CheckCallers(point); });
     point.Attempt({}, [&] { CheckOrdering(point); });
     point.Attempt({}, [&] { CheckGossip(point); });
+    point.Attempt({organizations, gateways}, [&] { CheckCommittingPeers(point); });
     point.Attempt(
         {"fabric.chaincode", "fabric.chaincodes", "workload.operations", "workload.clients"},
         [&] { CheckRounds(ledger, nodes); });

@@ -57,6 +57,11 @@ DescribeFabric()
         Own("fabric.organizations[].peers", Form::COUNT, "1",
             "Number of peers in the organization.")
             .UpTo(MOST_PEERS),
+        Own("fabric.organizations[].endorsingPeers", Form::COUNT, "",
+            "Maximum number of the organization's peers, from peer1 on, that endorse, gossip and "
+            "serve as gateways. The other peers only commit: they know no other peer, have no "
+            "chaincode and no private data, and pull their blocks from an orderer. Default: all "
+            "peers endorse.").UpTo(MOST_PEERS),
         Own("fabric.organizations[].msp", Form::TEXT, "",
             "ID of the organization's membership service provider (MSP). Default: its name "
             "followed by MSP, such as Org1MSP."),
@@ -317,8 +322,8 @@ DescribeFabric()
             "How alive messages and ledger heights are simulated. messages: one by one, which "
             "takes time in proportion to the square of the peers. load: their CPU time and bytes "
             "are charged to each peer's host and link, while blocks and private data still travel "
-            "as messages. With more than 1,000 peers and orderers (fewer on several channels), the "
-            "default is load.")
+            "as messages. With more than 1,000 endorsing peers and orderers (fewer on several "
+            "channels), the default is load.")
             .WithChoices({"messages", "load"}).OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Attribute("fabric.gossip.blockGossipEnabled", "FabricPeer", "BlockGossip"),
         Own("fabric.gossip.orgLeader", Form::CHOICE, "every",

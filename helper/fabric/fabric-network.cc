@@ -21,6 +21,7 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace ns3
 {
@@ -35,6 +36,24 @@ std::string
 GetHostName(const std::string& node)
 {
     return node.substr(0, node.find('.'));
+}
+
+/// @return the chaincodes of a peer on one channel. It needs none to commit.
+std::vector<InstalledChaincode>
+MakeInstalledChaincodes(const std::vector<FabricNetwork::Deployment>& deployments,
+                        const FabricNetwork::Participant& peer)
+{
+    if (peer.onlyCommits)
+    {
+        return {};
+    }
+    std::vector<InstalledChaincode> installed;
+    installed.reserve(deployments.size());
+    for (const auto& deployment : deployments)
+    {
+        installed.push_back({deployment.name, "1.0", deployment.make(peer.environment.name)});
+    }
+    return installed;
 }
 
 } // namespace
@@ -152,6 +171,7 @@ FabricNetwork::Place(const Settings& settings, const NodeSource& findNode)
             auto& peer = place(organization.GetNodeName(number), "peer", organization.name);
             peer.environment.process = MakeProcess("peer", peer.machine.host);
             peer.chaincode = MakeProcess("chaincode", peer.machine.host);
+            peer.onlyCommits = number > organization.endorsingPeers;
         }
     }
     m_servers = m_participants.size();
@@ -788,7 +808,7 @@ FabricNetwork::GetEndpoints(const std::string& role, uint16_t port) const
     std::vector<FabricEndpoint> endpoints;
     for (const auto& participant : m_participants)
     {
-        if (participant.role == role)
+        if (participant.role == role && !participant.onlyCommits)
         {
             endpoints.push_back({participant.environment.name + ":" + std::to_string(port),
                                  m_consortium->GetMspId(participant.organization),
@@ -827,38 +847,38 @@ FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks, Ptr<Transpor
     const auto peers = std::make_shared<const PeerList>(GetEndpoints("peer", FabricPeer::PORT));
     if (m_settings.isMembershipLoad)
     {
-        auto endpoints = peers->GetAll();
-        for (std::size_t number = 0; number < endpoints.size(); ++number)
+        auto endpoints = GetEndpoints("peer", PlainGossipComm::PORT);
+        for (std::size_t place = 0; place < endpoints.size(); ++place)
         {
-            const auto& node = m_participants[orderers.size() + number].environment.node;
-            endpoints[number].address = m_findAddress(node, PlainGossipComm::PORT);
+            endpoints[place].name = peers->GetAll()[place].name;
         }
         m_roster = std::make_shared<GossipRoster>(PeerList(std::move(endpoints)), transport);
     }
-    for (std::size_t number = 0; number < peers->GetAll().size(); ++number)
+    for (std::size_t number = orderers.size(); number < m_servers; ++number)
     {
-        const auto& participant = m_participants[orderers.size() + number];
+        const auto& participant = m_participants[number];
         auto peer = m_peerFactory.Create<FabricPeer>();
         const bool isFirst = participant.environment.name.compare(0, 6, "peer1.") == 0;
-        if (m_settings.onlyFirstPeerPulls && !isFirst)
+        if (participant.onlyCommits)
         {
-            peer->SetAttribute("OrgLeader", BooleanValue(false));
+            peer->SetAttribute("Gossip", BooleanValue(false));
+        }
+        else
+        {
+            peer->SharePeers(peers, m_roster);
+            if (m_settings.onlyFirstPeerPulls && !isFirst)
+            {
+                peer->SetAttribute("OrgLeader", BooleanValue(false));
+            }
         }
         peer->SetEnvironment(participant.environment);
         peer->SetChaincodeProcess(participant.chaincode);
         peer->SetOrderers(orderers);
-        peer->SharePeers(peers, m_roster);
         for (std::size_t i = 0; i < blocks.size(); ++i)
         {
             if (m_consortium->IsMember(participant.organization, m_settings.channels[i]))
             {
-                std::vector<InstalledChaincode> installed;
-                for (const auto& deployment : m_settings.deployments)
-                {
-                    installed.push_back(
-                        {deployment.name, "1.0", deployment.make(participant.environment.name)});
-                }
-                peer->Join(blocks[i], installed);
+                peer->Join(blocks[i], MakeInstalledChaincodes(m_settings.deployments, participant));
             }
         }
         participant.environment.node->AddApplication(peer);
@@ -875,13 +895,17 @@ FabricNetwork::InstallClients()
     servers->insert(servers->end(), orderers.begin(), orderers.end());
     const auto profile = std::make_shared<FabricDirectClient::ConnectionProfile>();
     profile->orderers = orderers;
-    for (std::size_t i = 0; i < peers.size() && m_settings.hasDirectClients; ++i)
+    for (const auto& organization : m_settings.organizations)
     {
+        const auto isOwn = [mspId = organization.GetMspId()](const FabricEndpoint& peer) {
+            return peer.mspId == mspId;
+        };
         for (const auto& channel : m_settings.channels)
         {
-            if (m_consortium->IsMember(m_participants[orderers.size() + i].organization, channel))
+            if (m_settings.hasDirectClients && organization.IsMember(channel))
             {
-                profile->peers[channel].push_back(peers[i]);
+                auto& members = profile->peers[channel];
+                std::copy_if(peers.begin(), peers.end(), std::back_inserter(members), isOwn);
             }
         }
     }
@@ -1008,7 +1032,7 @@ FabricNetwork::InstallAddedClients(Ptr<Transport> transport, int64_t stream)
     return next - stream;
 }
 
-/// @param number of whoever asks: each gets the next of the organisation's peers
+/// @param number of whoever asks: each gets the next of the organisation's endorsing peers
 const FabricNetwork::Participant&
 FabricNetwork::GetPeer(const std::string& organization, uint32_t number) const
 {
@@ -1016,7 +1040,7 @@ FabricNetwork::GetPeer(const std::string& organization, uint32_t number) const
     const auto spec = std::find_if(all.begin(), all.end(), [&organization](const auto& candidate) {
         return candidate.name == organization;
     });
-    return GetParticipant(spec->GetNodeName(number % spec->peers + 1));
+    return GetParticipant(spec->GetNodeName(number % spec->CountEndorsingPeers() + 1));
 }
 
 /// @return a connection to the gateway of a peer, not opened yet.

@@ -57,7 +57,7 @@ class Chaincode;
 class FabricNetwork
 {
   public:
-    /// A chaincode that is installed on all peers, and defined on all channels.
+    /// A chaincode that is installed on all endorsing peers, and defined on all channels.
     struct Deployment
     {
         std::string name;
@@ -118,6 +118,7 @@ class FabricNetwork
         Machine machine;
         Ptr<Process> chaincode; //!< runs the chaincode of a peer; null for others
         Ptr<Process> records;   //!< encrypts and decrypts the node's TLS records; null: no TLS
+        bool onlyCommits{false}; //!< it is a peer beyond OrganizationSpec::endorsingPeers
     };
 
     /// @return the processes of a node: its program's, and the one for its TLS records.
@@ -297,6 +298,7 @@ class FabricNetwork
     void IssueClients();
     Ptr<Transport> MakeTransport(Participant& participant, Ptr<Transport> transport);
     std::vector<SharedBytes> MakeGenesisBlocks() const;
+    /// @return those that others know of, and so none of a peer that only commits.
     std::vector<FabricEndpoint> GetEndpoints(const std::string& role, uint16_t port) const;
     void InstallOrderers(const std::vector<SharedBytes>& blocks);
     void InstallPeers(const std::vector<SharedBytes>& blocks, Ptr<Transport> transport);

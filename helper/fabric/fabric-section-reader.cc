@@ -295,7 +295,7 @@ AssignLedgerNodes(const ScenarioPoint& point, NodePlan& plan)
     {
         const auto& organization = ledger.organizations[place];
         std::vector<std::string> peers;
-        for (uint32_t number = 1; number <= organization.peers; ++number)
+        for (uint32_t number = 1; number <= organization.CountEndorsingPeers(); ++number)
         {
             peers.push_back(organization.GetNodeName(number));
             organizations[peers.back()] = organization.name;

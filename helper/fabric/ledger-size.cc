@@ -38,10 +38,15 @@ CountPeers(const ScenarioPoint& point)
     return peers;
 }
 
-uint64_t
-CountServers(const ScenarioPoint& point)
+uint32_t
+CountGossipingPeers(const ScenarioPoint& point)
 {
-    return CountPeers(point) + point.GetCount("fabric.orderers");
+    uint32_t peers = 0;
+    for (const auto& organization : point.Get<LedgerSettings>().organizations)
+    {
+        peers += organization.CountEndorsingPeers();
+    }
+    return peers;
 }
 
 /// @return how many servers there may be if each knows all others on every channel.
@@ -50,6 +55,12 @@ GetMostConnected(const ScenarioPoint& point)
 {
     constexpr uint64_t MOST_PAIRS = 1'000'000; // some KB each
     return static_cast<uint64_t>(std::sqrt(MOST_PAIRS / point.GetCount("fabric.channels")));
+}
+
+bool
+IsTooLargeForMessages(const ScenarioPoint& point)
+{
+    return CountGossipingPeers(point) + point.GetCount("fabric.orderers") > GetMostConnected(point);
 }
 
 bool
@@ -64,7 +75,7 @@ void
 ChooseMembership(ScenarioPoint& point)
 {
     const uint64_t most = GetMostConnected(point);
-    if (CountServers(point) <= most || point.FindWritten(MEMBERSHIP_KEY) ||
+    if (!IsTooLargeForMessages(point) || point.FindWritten(MEMBERSHIP_KEY) ||
         !point.GetFlag("fabric.gossip.enabled"))
     {
         return;
@@ -80,7 +91,7 @@ ChooseMembership(ScenarioPoint& point)
 void
 CheckServers(const ScenarioPoint& point)
 {
-    const uint64_t servers = CountServers(point);
+    const uint64_t servers = CountPeers(point) + point.GetCount("fabric.orderers");
     const uint64_t connected = GetMostConnected(point);
     if (servers <= connected)
     {
@@ -106,7 +117,7 @@ CheckServers(const ScenarioPoint& point)
                          (organizations == 1 ? " organization" : " organizations") + onChannels,
                      std::to_string(servers));
     }
-    if (ExchangesMessages(point))
+    if (ExchangesMessages(point) && IsTooLargeForMessages(point))
     {
         point.Refuse(MEMBERSHIP_KEY,
                      "load, because there are more than " + std::to_string(connected) +
@@ -122,7 +133,7 @@ CountGossip(const ScenarioPoint& point)
     {
         return work;
     }
-    const auto peers = static_cast<uint32_t>(CountPeers(point));
+    const uint32_t peers = CountGossipingPeers(point);
     const auto fanout = static_cast<uint32_t>(point.GetCount("fabric.gossip.propagatePeerNum"));
     const auto countCopies = [&](const std::string& interval) { // [1/s] at a peer
         return GossipSpread({peers, peers, peers}, fanout).receptions /

@@ -79,6 +79,12 @@ CheckMsp(const ScenarioFields& entry,
 
 } // namespace
 
+uint32_t
+OrganizationSpec::CountEndorsingPeers() const
+{
+    return std::min(endorsingPeers, peers);
+}
+
 std::string
 OrganizationSpec::GetNodeName(uint32_t peer) const
 {
@@ -115,7 +121,7 @@ FindGateway(const std::vector<OrganizationSpec>& organizations,
     }
     const auto count = static_cast<uint32_t>(organizations.size());
     const auto& organization = organizations[client % count];
-    return organization.GetNodeName(client / count % organization.peers + 1);
+    return organization.GetNodeName(client / count % organization.CountEndorsingPeers() + 1);
 }
 
 std::set<std::string>
@@ -215,6 +221,10 @@ ReadOrganizations(const ScenarioFields& scenario)
                              {},
                              entry.GetTexts("roles"),
                              entry.GetTexts("channels")};
+        if (entry.Find("endorsingPeers"))
+        {
+            own.endorsingPeers = static_cast<uint32_t>(entry.GetCount("endorsingPeers"));
+        }
         CheckMsp(entry, own.GetMspId(), organizations);
         if (const auto* policies = entry.Find("policies"))
         {

@@ -38,7 +38,11 @@ struct OrganizationSpec
     std::vector<std::string> roles{};    //!< of its workload's clients, in turn; empty: client
     std::vector<std::string> channels{}; //!< that it is a member of; empty: all
     std::vector<ClientAttributes> attributes{}; //!< of its clients, in turn; empty: they have none
+    /// Only this many of its peers, from the first, endorse, gossip and serve clients. The others
+    /// know no peer, and commit the blocks that they pull from an orderer.
+    uint32_t endorsingPeers{UINT32_MAX};
 
+    uint32_t CountEndorsingPeers() const;         //!< @return no more than it runs
     std::string GetNodeName(uint32_t peer) const; //!< @return peer1.org1 …; @param peer from 1
     std::string GetMspId() const;
     bool IsMember(const std::string& channel) const;
@@ -56,8 +60,8 @@ ClientAttributes ReadClientAttributes(const ScenarioValue& map, const std::strin
 std::vector<OrganizationSpec> ReadOrganizations(const ScenarioFields& scenario);
 
 /**
- * @param gateways peers that clients connect to in turn; empty: all peers, organisation by
- * organisation in turn
+ * @param gateways peers that clients connect to in turn; empty: all endorsing peers,
+ * organisation by organisation in turn
  * @param client number, from 0 @return the name of the peer that it connects to
  */
 std::string FindGateway(const std::vector<OrganizationSpec>& organizations,

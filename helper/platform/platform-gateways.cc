@@ -358,7 +358,8 @@ PlatformGateways::ShareCalls(const Gateway& gateway) const
     const uint64_t gateways = std::count_if(m_gateways.begin(), m_gateways.end(), [&](auto& other) {
         return other.users.front().organization == name;
     });
-    const uint64_t atPeer = (gateways + organization->peers - 1) / organization->peers;
+    const uint64_t peers = organization->CountEndorsingPeers();
+    const uint64_t atPeer = (gateways + peers - 1) / peers;
     return static_cast<uint32_t>(std::max<uint64_t>(limit * 4 / 5 / atPeer, 1));
 }
 

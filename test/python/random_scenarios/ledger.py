@@ -81,6 +81,9 @@ class LedgerDraw(Draw):
         if self.chance(0.1):
             base.update({"workload.sdk": "fabric-network", "workload.discover": False})
         super().__init__(source, base)
+        if base["fabric.organizations"] is organizations and self.chance(0.3):
+            limited = [{**organization, "endorsingPeers": source.choice((1, 1, 2))} for organization in organizations]
+            self.set("fabric.organizations", limited)  # unless they have private data
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations
                       for peer in range(1, organization["peers"] + 1)]

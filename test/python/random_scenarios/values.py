@@ -59,6 +59,7 @@ BOUNDS = {
     "keyVerification.queueLimit": ("0", "100"),
     "keyVerification.topics.count": ("1", "4"),
     "fabric.organizations[].peers": ("1", "3"),
+    "fabric.organizations[].endorsingPeers": ("1", "3"),
     "fabric.orderers": ("1", "5"),
     "fabric.channels": ("1", "3"),
     "fabric.EtcdRaft.TickInterval": ("100ms", "10s"),
