@@ -11,6 +11,8 @@ import pytest
 import yaml
 
 import iotledger as il
+from iotledger._measured.peer_log import read_peer_log
+from iotledger.reproduce import validation_runs
 
 TRANSACTIONS = 10  # per block
 DECODING = 0.002  # [s] per transaction
@@ -33,7 +35,9 @@ def run(folder: Path, **sections: Any) -> il.Result:
     """Run NETWORK with a profile that has only some sections, and so no random times."""
     folder.mkdir()
     profile = folder / "costs.yaml"
-    profile.write_text(yaml.safe_dump({"name": "a", "description": "b", "library": "c", **sections}))
+    profile.write_text(
+        yaml.safe_dump({"name": "a", "description": "b", "library": "c", **sections})
+    )
     return il.run(il.Scenario.parse(NETWORK).set("fabric.costs", str(profile)), out=folder / "out")
 
 
@@ -81,3 +85,30 @@ def test_decoding_is_cpu_time_and_no_wait_for_private_data(tmp_path: Path) -> No
 
     assert "pipeline" in set(waits["kind"])
     assert "private-data" not in set(waits["kind"])
+
+
+@pytest.mark.long
+def test_an_isolated_peer_takes_about_the_recorded_time_for_a_small_block(tmp_path: Path) -> None:
+    """The peers with two cores lag behind the others, and so commit block after block."""
+    replay = pd.read_csv(validation_runs.MEASURED / "replay.csv", comment="#")
+    recorded = replay.set_index("transactions").loc[1]
+    fast = ["orderer", "client", "peer1.org1", "peer1.org2"]
+    hosts = {
+        "fast": {"nodes": fast, "cores": 16, "speed": 2},
+        "alone": {"nodes": ["peer2.org1", "peer2.org2"], "cores": 2, "profile": "epyc-go-1.19"},
+    }
+    scenario = il.Scenario.load(validation_runs.SCENARIO)
+    scenario.set("hosts", hosts)
+    scenario.set("network.fidelity", "message")
+    scenario.set("fabric.BatchSize.MaxMessageCount", 1)
+    scenario.set("fabric.gossip.blockGossipEnabled", False)
+    scenario.set("workload.gateways", ["peer1.org1", "peer1.org2"])
+    scenario.set("workload.rounds[2].txNumber", 400)
+    scenario.set("workload.rounds[2].rateControl.opts.slots", 400)
+    scenario.set("results.peerLogs", True)
+
+    logs = il.run(scenario, out=tmp_path).folder / "peer-logs"
+
+    blocks = pd.concat(read_peer_log(path).blocks for path in logs.glob("peer2.*"))
+    simulated = 1e3 * (blocks["validation_s"] + blocks["commit_s"]).mean()
+    assert simulated == pytest.approx(recorded["validate_ms"] + recorded["commit_ms"], rel=0.25)
