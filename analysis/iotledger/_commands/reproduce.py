@@ -42,6 +42,7 @@ def add_parser(commands: Commands) -> None:
             "fabric",
             "validation",
             "fabric-reports",
+            "fabric-large",
             "tcp",
             "storm",
             "fidelity",
@@ -55,7 +56,8 @@ def add_parser(commands: Commands) -> None:
         "mosquitto; fabric: the figures of the paper 'Secure "
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
         "of a real Fabric network; fabric-reports: published Caliper reports of another machine, "
-        "before and after calibration; tcp: Linux TCP over slow and lossy links; storm: "
+        "before and after calibration; fabric-large: published peak throughputs of Fabric on large "
+        "machines; tcp: Linux TCP over slow and lossy links; storm: "
         "measurements of many clients reconnecting at once to a real mosquitto broker, with and "
         "without countermeasures; fidelity: generated scenarios and a small version of every "
         "shipped one, simulated at packet level and at message level; all (the default): all of "
@@ -130,6 +132,7 @@ def execute(options: argparse.Namespace) -> int:
         fabric_3,
         fabric_3_faults,
         fabric_3_runs,
+        fabric_large,
         fabric_reports,
         fabric_runs,
         fidelity,
@@ -210,6 +213,9 @@ def execute(options: argparse.Namespace) -> int:
     if code == DONE and options.what in ("fabric-reports", "all"):
         out = options.out / "fabric-reports"
         code = _reproduce(out, lambda: fabric_reports.run(out, options.jobs))
+    if code == DONE and options.what in ("fabric-large", "all"):
+        out = options.out / "fabric-large"
+        code = _reproduce(out, lambda: fabric_large.run(out, options.jobs))
     if code == DONE and has_tcp:
         out = options.out / "tcp"
         code = _reproduce(out, lambda: transfers.run(out, options.jobs))
