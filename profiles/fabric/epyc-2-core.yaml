@@ -3,7 +3,8 @@
 #
 #   iot-ledger calibrate --fabric fabric-runs --fabric fabric-runs-again -o ../../../profiles/fabric/epyc-2-core.yaml
 #
-# It fits `factors`, `network` and the costs of waking up, and writes `measured`. The values that it starts from:
+# It fits `factors`, `network` and the costs of waking up, and writes `measured`, except for `largeMachines`, which is
+# from `iot-ledger reproduce fabric-large`. The values that it starts from:
 # - Validation and commit were measured on an isolated peer with two threads (fabric-runs/replay.csv). Validation took
 #   0.607 ms per transaction, and commit 0.184 ms. The costs per block are what remains of a block of one transaction:
 #   0.45 ms of validation, and 3.45 ms of commit with its four syncs and wake-ups.
@@ -142,3 +143,6 @@ measured:
   source: doc/fabric-validation.rst
   error: {of: latency and throughput of writes and small reads, quantities: [latency, throughput], values: 135, median: 0.068, within15: 0.756, largest: 0.396}
   range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], operations: [reads, writes], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.016], tps: [0.446, 116], transactionsPerBlock: [1.15, 100], envelopeBytes: [4860, 6790]}
+  largeMachines:
+    error: {of: peak throughput on 19 to 24 cores, values: 6, ratios: [0.8, 1.11]}
+    range: {organizations: [2, 4], peers: [2, 8], orderers: [1, 3], version: ['2.4', '2.5'], operations: [writes], sdk: [fabric-gateway, fabric-gateway-node], peerCores: [19, 24], sharedHost: [false], delay: [5.0e-05, 0.0002], tps: [2695, 3560], transactionsPerBlock: [50, 670], envelopeBytes: [3037, 5003]}

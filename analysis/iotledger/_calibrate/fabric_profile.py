@@ -103,7 +103,7 @@ class Profile:
         texts = {
             key: value
             for key, value in (keys.pop("measured", None) or {}).items()
-            if key not in ("error", "estimated", "range")
+            if key not in ("error", "estimated", "range", "largeMachines")
         }
         if changes[WAKING] and "process" in keys:
             keys["process"] = {

@@ -143,6 +143,7 @@ def read(node: yaml.Node, file: str) -> Measured:
         "error": _error,
         "range": _range,
         "otherServers": _Value.span,
+        "largeMachines": _large_machines,
     }
     return _Value(node, file, KEY).map(readers, "setup")
 
@@ -254,8 +255,15 @@ def _quantities(value: _Value) -> list[str]:
     return value.words()
 
 
-def _range(value: _Value) -> dict[str, Any]:
+def _large_machines(value: _Value) -> dict[str, Any]:
+    def bounds(entry: _Value) -> dict[str, Any]:
+        return _range(entry, "peerCores")
+
+    return value.map({"error": _error, "range": bounds}, "error", "range")
+
+
+def _range(value: _Value, *needed: str) -> dict[str, Any]:
     def reader(unit: str | None) -> Callable[[_Value], Any]:
         return lambda bounds: bounds.words() if unit is None else bounds.span(unit)
 
-    return value.map({name: reader(bounded.unit) for name, bounded in PROPERTIES.items()})
+    return value.map({name: reader(bounded.unit) for name, bounded in PROPERTIES.items()}, *needed)

@@ -41,6 +41,9 @@ UNDESCRIBED = 2.5  # of a profile that says nothing of itself
 UNKNOWN = math.inf  # of a host profile with unknown costs in use
 SCALED = ON_BOARD = 3.0  # of a speed or a factor other than 1, and of a server's costs on a board
 REPEATED = 1.4  # of a host's speed where the costs of its program already name it
+# Of more cores than the large machines had, since the serial commit is the limit there. It is also
+# the least weight of a speed there, since those machines were compared at speeds other than 1.
+ON_LARGE = 1.4
 
 
 @dataclass(frozen=True)
@@ -57,6 +60,7 @@ class Use:
     partly_estimated: Sequence[str] = ()
     has_powers: bool = False  # whether the run took power figures from a host profile
     unknown: Mapping[str, str] = field(default_factory=dict)  # see `_Point.unknown`
+    is_large: bool = False  # whether `facts` has the error and range of `measured.largeMachines`
 
     @property
     def weight(self) -> float:
@@ -166,7 +170,7 @@ def _uses(
     of_programs = {*of_ledger.scales, *of_broker.scales}
     for row, use in uses:
         if use.kind == LEDGER:
-            yield _bounded(use, of_ledger, boards)
+            yield _bounded(_select_comparison(use, of_ledger), of_ledger, boards)
         elif use.kind == BROKER:
             yield _bounded(use, of_broker, boards)
         elif use.kind == HOST:
@@ -190,6 +194,22 @@ def _use_of(row: Row, run_facts: RunFacts) -> Use:
     return Use(kind, f"the {kind} profile {name}", value, facts, roles)
 
 
+def _select_comparison(use: Use, conditions: Conditions) -> Use:
+    """Return a use with the error and the range on large machines, if these apply to it."""
+    facts = use.facts or {}
+    measured = facts.get("measured", {})
+    large = measured.get("largeMachines")
+    cores = conditions.properties.get("peerCores", 0)
+    if not large or cores * ranges.ABOVE <= large["range"]["peerCores"][0]:
+        return use
+    bounds = {**measured.get("range", {}), **large["range"]}
+    operations = conditions.properties.get(ranges.OPERATIONS, ())
+    if not set(operations).issubset(bounds.get(ranges.OPERATIONS, operations)):
+        return use
+    measured = {**measured, "error": large["error"], "range": bounds}
+    return replace(use, facts={**facts, "measured": measured}, is_large=True)
+
+
 def _bounded(use: Use, conditions: Conditions, boards: set[str]) -> Use:
     """Add where the costs of some programs leave their range.
 
@@ -197,18 +217,20 @@ def _bounded(use: Use, conditions: Conditions, boards: set[str]) -> Use:
     """
     is_on_board = not boards.isdisjoint(conditions.properties.get("hostProfile", ()))
     measured = (use.facts or {}).get("measured", {}).get("range", {})
-    departures = _scaled(conditions)
+    departures = _scaled(conditions, ON_LARGE if use.is_large else SCALED)
     for departure in ranges.departures(conditions.properties, measured):
         if departure.key == "hostProfile" and is_on_board:
             departure = departure._replace(weight=ON_BOARD)
+        if departure.key == "peerCores" and use.is_large:
+            departure = departure._replace(weight=ON_LARGE)
         departures.append(departure)
     return replace(use, departures=departures)
 
 
-def _scaled(conditions: Conditions) -> list[Departure]:
+def _scaled(conditions: Conditions, least_weight: float = SCALED) -> list[Departure]:
     departures = []
     for key, scale in conditions.scales.items():
-        weight = max(SCALED, scale, 1 / scale if scale else math.inf)
+        weight = max(least_weight, scale, 1 / scale if scale else math.inf)
         departures.append(Departure(key, f"{key} {scale:g} (measured: 1)", weight))
     return departures
 

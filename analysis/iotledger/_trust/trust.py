@@ -154,9 +154,9 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
 
 
 def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:
-    found: dict[tuple[str, str, bool], _Row] = {}
+    found: dict[tuple[str, str, bool, bool], _Row] = {}
     for point, use in costs.by_point(tables):
-        key = (use.title, use.profile, use.facts is None)
+        key = (use.title, use.profile, use.facts is None, use.is_large)
         found.setdefault(key, _Row([], len(tables.points))).uses.append((point, use))
     return [(row, row.cost()) for row in sorted(found.values(), key=lambda row: -row.weight)]
 
