@@ -1717,13 +1717,14 @@ TABLES: dict[str, dict[str, Any]] = {
                 " wait for private data from other peers). A BFT leader has the kind consensus: the share of time"
                 " in which it decides blocks, one at a time, where a half-full block counts half. Under load, "
                 "devices have the kind verification (operations that wait until the device has verified the keys "
-                "of earlier ones). If fabric.gossip.membership is load, peers have the kinds gossip-cpu, "
-                "gossip-sending and gossip-receiving: the share of a host's cores and of each direction of a link"
-                " that alive and state messages take. gossip-cpu does not include waking up and garbage "
-                "collection. Any node may have the kinds socket (messages that TCP has not sent yet) and duty "
-                "(the share of time in which a radio with a duty cycle sends or has to pause). Programmed devices"
-                " have the kind unread (messages in a program's inbox, items in its queues, and computations that"
-                " wait for its other computations)."),
+                "of earlier ones). Peers have the kinds gossip-cpu (the share of a host's cores that alive and "
+                "state messages take, without waking up and garbage collection, and the backlog of that work) and"
+                " gossip-thread (the thread that verifies state messages, on a multicore host). If "
+                "fabric.gossip.membership is load, they also have gossip-sending and gossip-receiving: the share "
+                "of each direction of a link that these messages take. Any node may have the kinds socket "
+                "(messages that TCP has not sent yet) and duty (the share of time in which a radio with a duty "
+                "cycle sends or has to pause). Programmed devices have the kind unread (messages in a program's "
+                "inbox, items in its queues, and computations that wait for its other computations)."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
