@@ -1,7 +1,7 @@
-# Every gateway of one operator runs a peer. The confirmation latency is the time until 90 % of the peers have committed a
-# transaction: equation 3 of the paper in doc/paper-fabric.rst. doc/many-peers.rst discusses the result.
+# All peers are in one gossip group, whose work at each peer grows with their number until it fills the core.
+# fabric-peers.yaml has the network that an operator would build instead. doc/many-peers.rst discusses both results.
 name: fabric-scale
-question: How do the latency and throughput of a ledger depend on the number of peers and the network delay?
+question: How do latency and throughput depend on the peers in one gossip group and on the network delay?
 answer: [mean confirmation latency, throughput, mean latency]
 seed: 1
 

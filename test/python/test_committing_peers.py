@@ -141,3 +141,36 @@ def test_committing_peers_of_other_organizations_do_not_wait_for_private_data():
 
     assert list(result.transactions["code"]) == ["VALID"] * 20
     assert mean_of(result, "write.confirmation") < 3
+
+
+@pytest.mark.long
+def test_the_study_names_the_output_of_the_orderers_as_its_limit():
+    """Each peer gets each block from an orderer. A tenth of the links' rate needs fewer peers."""
+    peers, rate = 200, 100e6  # [bit/s]
+    point = {"fabric.organizations[Org1].peers": peers, "network.links[0].rate": "100Mbps"}
+
+    result = il.run(il.Scenario.load("fabric-peers").at_point(point))
+
+    sent = sum_by_node(result, "orderer", "tx_bytes")
+    assert sent.sum() == pytest.approx(peers * result.blocks["bytes"].sum(), rel=0.15)
+    assert f"the busiest resource is the link from {sent.idxmax()}" in result.answer.bottleneck
+    assert "dropped" not in result.answer.bottleneck
+    # A peer waits for part of the time in which its orderer sends a block to all of its peers.
+    sending = 8 * sent.max() / len(result.blocks) / rate
+    waited = mean_of(result, "write.confirmation") - mean_of(result, "write.latency")
+    assert 0 < waited < 1.5 * sending
+
+
+@pytest.mark.long
+def test_packets_dropped_on_a_trunk_are_not_called_the_bottleneck():
+    """Without gossip, a tree of switches has all blocks on the trunk behind the orderers."""
+    sections = ledger([200], None, 300, 30, {"enabled": False}, hosts={"orderer": {"cores": 8}})
+    sections["network"].update(
+        links=[{"nodes": "orderer", "rate": "10Gbps"}], trunk={"rate": "1Gbps", "queue": 100}
+    )
+
+    result = il.run(sections)
+
+    assert result.waits.query("kind == 'trunk'")["drops"].sum() > 0
+    assert "the busiest resource is" in result.answer.bottleneck
+    assert "drop" not in result.answer.bottleneck
