@@ -10,7 +10,8 @@ question: Does the peak throughput fall from 20 to 100 peers?
 answer: [throughput]
 
 network: { fidelity: message, transport: tls, link: { delay: 100us } }   # the delay is our choice
-hosts: { servers: { nodes: "*", cores: 16 } }
+hosts:                                 # 16 vCPUs at 2.0 GHz, by the rules in doc/network.rst
+  servers: { nodes: "*", cores: 10, speed: 0.82, profile: epyc-go-1.19 }
 
 fabric:
   organizations: 20
@@ -18,6 +19,11 @@ fabric:
   policy: >-
     OR('Org1MSP.peer', 'Org2MSP.peer', 'Org3MSP.peer', 'Org4MSP.peer', 'Org5MSP.peer',
     'Org6MSP.peer', 'Org7MSP.peer', 'Org8MSP.peer', 'Org9MSP.peer', 'Org10MSP.peer')
+  policies:                            # Fabric 1.1 verified a writer's signature only once, as a signature policy does
+    Application:
+      Writers: >-
+        OR('Org1MSP.member', 'Org2MSP.member', 'Org3MSP.member', 'Org4MSP.member', 'Org5MSP.member',
+        'Org6MSP.member', 'Org7MSP.member', 'Org8MSP.member', 'Org9MSP.member', 'Org10MSP.member')
   BatchSize: { MaxMessageCount: 100000, PreferredMaxBytes: 2MB }
   BatchTimeout: 500ms                  # so that the last block does not lengthen this short run
   limits: { gatewayService: 0 }        # Fabric 1.1 has no gateway
