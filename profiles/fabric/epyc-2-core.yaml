@@ -10,6 +10,7 @@
 #   0.45 ms of validation, and 3.45 ms of commit with its four syncs and wake-ups.
 # - DecodeTransaction: in the first network's blocks of 100, the time between the two logged stages was 0.54 times that
 #   of the state validation, which took 63 us per transaction on the isolated peer. The value is 34 us over factors.Commit.
+# - ReceiveBlock is not measured by itself. It is the rest of a peer's CPU time per block, outside the serial stages.
 # - A sync took 0.44 ms for 4 KB, 0.52 ms for 64 KB and 1.15 ms for 700 KB. SyncCost is the kernel's CPU time in a run,
 #   divided by its syncs: 0.4 to 1.0 ms.
 # - Costs per byte are from 64,000 B compared with 100 B. Such a read took 4.4 ms more in the chaincode, 1.0 ms in the
