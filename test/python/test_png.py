@@ -27,6 +27,7 @@ def summary_of(values, quantities):
                 "key": value,
                 "quantity": name,
                 "unit": "s",
+                "count": 1,
                 "mean": means[point],
                 "ci95": 0.0,
                 "min": 0.0,

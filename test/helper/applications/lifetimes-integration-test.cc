@@ -326,7 +326,9 @@ timeLimit: 200s)");
 
 TEST(Lifetimes, AResetMayArriveWithTheAcknowledgementThatReleasesData)
 {
-    const ScenarioRunFiles run(R"(fabric: {chaincode: iot-service-platform, costs: none}
+    // With most seeds, the resets already prevent the definition of the chaincode.
+    const ScenarioRunFiles run(R"(seed: 15
+fabric: {chaincode: iot-service-platform, costs: none}
 workload: {workers: 4, clients: 4, rounds: [{label: request, operation: request, txNumber: 20, rateControl: {type: fixed-feedback-rate}}]}
 network.links: [{nodes: [client1], profile: lorawan-backhaul, jitter: 220ms, wakeTime: 150ms, sleepAfter: 440ms, natTimeout: 340ms, natAction: reset}])");
 
