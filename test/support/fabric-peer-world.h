@@ -370,6 +370,16 @@ class FabricPeerWorld : public ::testing::Test
         return result;
     }
 
+    /// Gives both of two orderers the chaincode's definition, which only one of them has got. They
+    /// share no blocks, and a peer pulls from either.
+    void ShareDefinition()
+    {
+        Simulator::Schedule(Seconds(11), [this] {
+            const std::size_t lacking = m_orderers[0]->blocks.size() > 1 ? 1 : 0;
+            m_orderers[lacking]->Order(m_orderers[1 - lacking]->blocks.at(1).data().data(0));
+        });
+    }
+
     /// Has the definition of the chaincode committed, which takes until 12 s.
     std::shared_ptr<TransactionResult> Deploy(Ptr<FabricGatewayClient> client)
     {

@@ -254,7 +254,7 @@ TEST_P(HelpersOfFabric, GiveTheLatenciesOfTheScenario)
 network.topology.type: star
 fabric: {orderers: 1, organizations: [{name: Org1, peers: 1}, {name: Org2, peers: 1}], BatchSize: {MaxMessageCount: 1}}
 workload.clients: 1
-workload.rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: {type: fixed-rate, opts: {tps: 1}}}])");
+workload.rounds: [{label: a, operation: CreateAsset, txNumber: 180, rateControl: {type: fixed-rate, opts: {tps: 3}}}])");
     const auto rows = scenario.GetRows("transactions.csv");
 
     const NodeContainer nodes(4);

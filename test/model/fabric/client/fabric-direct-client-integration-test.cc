@@ -39,6 +39,10 @@ class FabricDirectClientTest : public FabricPeerWorld
         }
         Build(peers, "modelled", orderers);
         FabricPeerWorld::Deploy(AddClient(0));
+        if (orderers == 2)
+        {
+            ShareDefinition();
+        }
         RunUntil(Seconds(16)); // peers have told each other their heights
     }
 

@@ -203,24 +203,13 @@ TEST_F(FabricPeerTest, AsksItsMateWhenThatIsKnownToBeAhead)
     EXPECT_EQ(read->payload.ToString(), "value") << "… so what it answers is its mate's";
 }
 
-/// Gives both of two orderers the chaincode's definition, which only one of them has got. They share
-/// no blocks, and a peer pulls from either.
-static void
-ShareDefinition(const std::vector<std::unique_ptr<FakeOrderer>>& orderers)
-{
-    Simulator::Schedule(Seconds(11), [&orderers] {
-        const std::size_t lacking = orderers[0]->blocks.size() > 1 ? 1 : 0;
-        orderers[lacking]->Order(orderers[1 - lacking]->blocks.at(1).data().data(0));
-    });
-}
-
 // api.go: a reply that refuses ends the call, only UNAVAILABLE leads to the next orderer.
 TEST_F(FabricPeerTest, TriesAnotherOrdererOnlyWhenOneCannotBeReached)
 {
     Build(1, "modelled", 2);
     const auto client = AddClient(0);
     Deploy(client);
-    ShareDefinition(m_orderers);
+    ShareDefinition();
     Simulator::Schedule(Seconds(12), [this] {
         m_orderers[0]->status = fabric::SERVICE_UNAVAILABLE;
         m_orderers[1]->status = fabric::SERVICE_UNAVAILABLE;
@@ -259,7 +248,7 @@ TEST_F(FabricPeerTest, Version25TriesTheNextOrdererAfterAnyFailureThatIsNotTheCl
     const auto client = AddClient(0);
     client->SetAttribute("CommitStatusTimeout", TimeValue(Seconds(1))); // the orderers differ
     Deploy(client);
-    ShareDefinition(m_orderers);
+    ShareDefinition();
     const auto submit = [&](Time at, const std::string& key) {
         return InvokeAt(at, client, Request({"put", key, "1"}));
     };
