@@ -80,11 +80,11 @@ WatchGossipLoad(SharedNetwork& network, const FabricNetwork& fabric)
     {
         WatchRoster(network, roster);
     }
-    std::map<std::string, GossipingPeers> machines; // by name
-    auto participant = fabric.GetParticipants().begin() + fabric.GetOrderers().size();
+    std::map<std::string, GossipingPeers> machines;  // by name
+    std::size_t place = fabric.GetOrderers().size(); // among the participants
     for (const auto& peer : fabric.GetPeers())
     {
-        const auto& machine = participant++->machine;
+        const auto& machine = fabric.GetParticipants()[place++].machine;
         if (!peer->isGossipEnabled)
         {
             continue;
