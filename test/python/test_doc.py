@@ -50,6 +50,8 @@ def test_links_between_pages_lead_somewhere():
             headings = re.findall(r"^(.+)\n[-~=]{4,}$", (page.parent / target).read_text(encoding="utf-8"), re.M)
             anchors = [re.sub(r"[^\w -]", "", heading).replace(" ", "-").lower() for heading in headings]  # GitHub's
             assert not anchor or anchor in anchors, (page.name, target)
+        for target in re.findall(r"<(\.\./[^>\s#]+)>`_", text):  # Sphinx copies these, and cannot copy a folder
+            assert (page.parent / target).is_file(), (page.name, target)
 
 
 def test_the_table_of_parameters_is_that_of_the_program():
