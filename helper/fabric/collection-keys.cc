@@ -343,7 +343,7 @@ CheckMembers(ScenarioPoint& point, const ScenarioValue& entry, const std::string
     for (const auto& organization : organizations)
     {
         if (collection.HasOrganization(organization.GetMspId()) &&
-            organization.endorsingPeers < organization.peers)
+            organization.CountEndorsingPeers() < organization.peers)
         {
             throw ScenarioError(entry.Find("policy")->location,
                                 key + ".policy",

@@ -125,7 +125,7 @@ CheckCommittingPeers(const ScenarioPoint& point)
     std::set<std::string> committing;
     for (const auto& organization : point.Get<LedgerSettings>().organizations)
     {
-        for (auto peer = organization.peers; peer > organization.endorsingPeers; --peer)
+        for (auto peer = organization.peers; peer > organization.CountEndorsingPeers(); --peer)
         {
             committing.insert(organization.GetNodeName(peer));
         }

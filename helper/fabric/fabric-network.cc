@@ -171,7 +171,7 @@ FabricNetwork::Place(const Settings& settings, const NodeSource& findNode)
             auto& peer = place(organization.GetNodeName(number), "peer", organization.name);
             peer.environment.process = MakeProcess("peer", peer.machine.host);
             peer.chaincode = MakeProcess("chaincode", peer.machine.host);
-            peer.onlyCommits = number > organization.endorsingPeers;
+            peer.onlyCommits = number > organization.CountEndorsingPeers();
         }
     }
     m_servers = m_participants.size();

@@ -57,10 +57,11 @@ def growing(peers, mode, seconds, hosts):
     return scenario
 
 
-def count_verifications(peers, mode, folder):
+def count_verifications(peers, mode, folder, **gossip):
     """Return gossip's verifications per peer and second, from the CPU time that it adds."""
     cost = 1e-3  # [s]
     scenario = growing(peers, mode, 100, verifying_in(cost, folder))
+    scenario["fabric"]["gossip"].update(gossip)
     with_gossip = measure(il.run(scenario))["cpu"]
     scenario["fabric"]["gossip"] = {"enabled": False}
     return (with_gossip - measure(il.run(scenario))["cpu"]) / cost
@@ -88,6 +89,13 @@ def test_the_policy_readers_verifies_the_messages_of_other_organizations(mode, t
     expected = (17 * 0.9 + 6 - 1.3) * 5.5 + 17 * 0.1 + 1.3 * 2
 
     assert count_verifications([1] * 10, mode, tmp_path) == pytest.approx(expected, rel=0.15)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("mode", MODES)
+def test_peers_that_push_nothing_still_pull_three_snapshots(mode, tmp_path):
+    """Every 4 s, a peer verifies the 10 heights in each of 3 snapshots: pullPeerNum is 3."""
+    assert count_verifications([10], mode, tmp_path, propagatePeerNum=0) > 3 * 10 / 4
 
 
 # Of 14 peers, each verifies about 24 signatures per second on one thread, and 15 on others.

@@ -72,9 +72,9 @@ class GossipDiscovery
     /// @return the same peers and this one, once it has told its height.
     virtual std::vector<SignedPeer> GetSignedPeers(const std::string& channel) const = 0;
 
-    /// @return up to PropagatePeerNum of the mates that are alive, at random.
+    /// @return up to @p most of the mates that are alive, at random.
     /// @param channel on which they must have told their height; empty: none
-    virtual std::vector<Mate> PickMates(const std::string& channel) const = 0;
+    virtual std::vector<Mate> PickMates(const std::string& channel, uint32_t most) const = 0;
 
     virtual bool IsMate(const GossipOrigin& origin) const = 0;
 

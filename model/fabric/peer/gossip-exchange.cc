@@ -8,6 +8,7 @@
 
 #include "fabric-msp.pb.h"
 #include "gossip-envelope.h"
+#include "gossip-spread.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -216,7 +217,7 @@ GossipExchange::GetSignedPeers(const std::string& channel) const
 }
 
 std::vector<GossipDiscovery::Mate>
-GossipExchange::PickMates(const std::string& channel) const
+GossipExchange::PickMates(const std::string& channel, uint32_t most) const
 {
     GossipMembership::Selection fitting;
     for (const auto* peer : m_membership.SelectAlive())
@@ -228,7 +229,7 @@ GossipExchange::PickMates(const std::string& channel) const
         }
     }
     std::vector<Mate> mates;
-    for (const auto* peer : Pick(fitting))
+    for (const auto* peer : Pick(fitting, most))
     {
         mates.push_back({peer->first, peer->second.endpoint});
     }
@@ -421,7 +422,7 @@ GossipExchange::AskMembers()
     }
     const auto alive = m_self.SignUnpushedAlive();
     m_cpu.Run(alive.cost, [this, request = WrapMembershipRequest(alive.value)] {
-        for (const auto* peer : Pick(m_membership.SelectAlive()))
+        for (const auto* peer : Pick(m_membership.SelectAlive(), GOSSIP_PULL_PEERS))
         {
             Send(peer->second.endpoint, request);
         }
@@ -434,7 +435,7 @@ GossipExchange::AskStates()
     for (const auto& [name, channel] : m_self.channels)
     {
         const auto request = m_self.MakeStateRequest(name);
-        for (const auto* peer : Pick(m_membership.SelectAlive()))
+        for (const auto* peer : Pick(m_membership.SelectAlive(), GOSSIP_PULL_PEERS))
         {
             Send(peer->second.endpoint, request);
         }
@@ -538,11 +539,11 @@ GossipExchange::Send(const std::string& endpoint, const SharedBytes& envelope)
 }
 
 GossipMembership::Selection
-GossipExchange::Pick(const GossipMembership::Selection& peers) const
+GossipExchange::Pick(const GossipMembership::Selection& peers, uint32_t most) const
 {
     GossipMembership::Selection picked;
     const auto count = static_cast<uint32_t>(peers.size());
-    for (const auto place : m_runtime.Sample(m_runtime.settings.propagationPeers, count))
+    for (const auto place : m_runtime.Sample(most, count))
     {
         picked.push_back(peers[place]);
     }

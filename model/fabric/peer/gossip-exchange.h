@@ -27,7 +27,7 @@ namespace iotledger
  * message. Internal.
  *
  * Both cross organisations. A new message that was pushed is passed on to up to PropagatePeerNum
- * other peers. A peer also asks as many peers for all alive messages and all StateInfo that they
+ * other peers. A peer also asks a few peers for all alive messages and all StateInfo that they
  * have. It verifies every StateInfo that it gets, new or not, and every alive message that is newer
  * than the last one that was pushed to it.
  *
@@ -45,7 +45,7 @@ class GossipExchange : public GossipDiscovery
     bool Handle(const SharedBytes& envelope, GossipOrigin& origin) override;
     std::vector<Peer> GetPeers(const std::string& channel) const override; //!< by pki-id
     std::vector<SignedPeer> GetSignedPeers(const std::string& channel) const override;
-    std::vector<Mate> PickMates(const std::string& channel) const override;
+    std::vector<Mate> PickMates(const std::string& channel, uint32_t most) const override;
     bool IsMate(const GossipOrigin& origin) const override;
 
   private:
@@ -107,8 +107,8 @@ class GossipExchange : public GossipDiscovery
     void Spread(const SharedBytes& envelope, const std::string& source);
     void Send(const std::string& endpoint, const SharedBytes& envelope);
 
-    /// @return up to PropagatePeerNum of @p peers, at random.
-    GossipMembership::Selection Pick(const GossipMembership::Selection& peers) const;
+    /// @return up to @p most of @p peers, at random.
+    GossipMembership::Selection Pick(const GossipMembership::Selection& peers, uint32_t most) const;
 
     GossipSelf& m_self;
     const PeerRuntime& m_runtime;

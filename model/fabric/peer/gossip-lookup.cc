@@ -117,7 +117,7 @@ GossipLookup::GetSignedPeers(const std::string& channel) const
 }
 
 std::vector<GossipDiscovery::Mate>
-GossipLookup::PickMates(const std::string& channel) const
+GossipLookup::PickMates(const std::string& channel, uint32_t most) const
 {
     const auto& places = m_roster.GetOrganization(m_self.GetMember().mspId);
     const auto fits = [&](uint32_t number) {
@@ -125,7 +125,7 @@ GossipLookup::PickMates(const std::string& channel) const
     };
     std::vector<Mate> mates;
     const auto count = static_cast<uint32_t>(places.size());
-    for (const auto number : m_runtime.Sample(m_runtime.settings.propagationPeers, count, fits))
+    for (const auto number : m_runtime.Sample(most, count, fits))
     {
         const auto& entry = m_roster.GetEntry(places[number]);
         mates.push_back({entry.pkiId, entry.member.endpoint});
@@ -169,7 +169,7 @@ GossipLookup::AskMembers()
 {
     const auto& settings = m_runtime.settings;
     const auto peers = static_cast<uint32_t>(m_roster.GetIslands()->Of(m_place).places.size());
-    const double requests = std::min(settings.propagationPeers, peers - 1);
+    const double requests = std::min(GOSSIP_PULL_PEERS, peers - 1);
     if (requests == 0)
     {
         return;
@@ -192,7 +192,7 @@ GossipLookup::AskStates()
 {
     const auto& island = m_roster.GetIslands()->Of(m_place);
     const auto others = static_cast<double>(island.places.size() - 1);
-    const double requests = std::min<double>(m_runtime.settings.propagationPeers, others);
+    const double requests = std::min<double>(GOSSIP_PULL_PEERS, others);
     for (const auto& [channel, history] : m_roster.GetEntry(m_place).states)
     {
         if (history.empty() || requests == 0)

@@ -43,7 +43,7 @@ class GossipLookup : public GossipDiscovery
     bool Handle(const SharedBytes& envelope, GossipOrigin& origin) override;
     std::vector<Peer> GetPeers(const std::string& channel) const override; //!< by place
     std::vector<SignedPeer> GetSignedPeers(const std::string& channel) const override;
-    std::vector<Mate> PickMates(const std::string& channel) const override;
+    std::vector<Mate> PickMates(const std::string& channel, uint32_t most) const override;
     bool IsMate(const GossipOrigin& origin) const override;
 
   private:

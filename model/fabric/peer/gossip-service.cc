@@ -9,6 +9,7 @@
 #include "gossip-envelope.h"
 #include "gossip-exchange.h"
 #include "gossip-lookup.h"
+#include "gossip-spread.h"
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
@@ -241,7 +242,7 @@ GossipService::AskMissingBlocks()
     for (const auto& [name, channel] : m_self.channels)
     {
         const auto envelope = WrapGossip(GetChannel(name).MakeHello(m_self.TakeSequence()));
-        for (const auto& mate : m_discovery->PickMates(""))
+        for (const auto& mate : m_discovery->PickMates("", GOSSIP_PULL_PEERS))
         {
             m_comm->Send(mate.endpoint, envelope);
         }
@@ -252,7 +253,7 @@ void
 GossipService::SpreadBlocks(const std::string& channel, const GossipChannel::Burst& burst)
 {
     IOT_LOG_INFO(GossipService, m_runtime.environment.name << " pushes blocks of " << channel);
-    const auto mates = m_discovery->PickMates(channel);
+    const auto mates = m_discovery->PickMates(channel, m_runtime.settings.propagationPeers);
     for (const auto& [envelope, source] : burst)
     {
         for (const auto& mate : mates)

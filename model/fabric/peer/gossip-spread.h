@@ -16,6 +16,9 @@ namespace ns3
 namespace iotledger
 {
 
+/// The peers that one asks at a time for members, heights or blocks (core.yaml, pullPeerNum).
+inline constexpr uint32_t GOSSIP_PULL_PEERS = 3;
+
 /**
  * @brief The mean amounts of work that one alive or StateInfo message causes in the whole network.
  * Internal.
@@ -84,14 +87,14 @@ struct GossipSpread
  * one goes to the peers that are asked, and from them to all who ask these, until the next push
  * replaces it. This is the SI model of an epidemic, averaged over the time between two pushes.
  *
- * @param peers at least 2 @param fanout peers that are asked at a time
+ * @param peers at least 2 @param fanout PropagatePeerNum
  * @param rounds of requests between two pushes: aliveTimeInterval over pullInterval
  */
 inline double
 CountVerifiedMembers(uint32_t peers, uint32_t fanout, double rounds)
 {
     const double others = peers - 1.0;
-    const double asked = std::min<double>(fanout, others);
+    const double asked = std::min<double>(GOSSIP_PULL_PEERS, others);
     constexpr int STEPS = 100; // of Euler's method
     double holders = 0;        // share of the peers that have such a message of one peer
     double mean = 0;
