@@ -225,13 +225,36 @@ def test_simulated_blocks_are_compared_at_the_size_of_the_real_ones(tmp_path):
         )
 
 
+def make_transactions(sent, ended, blocks=math.nan):
+    times = {"submit_s": sent, "end_s": ended, "latency_s": ended - sent}
+    return pd.DataFrame({**times, "block": blocks, "code": "VALID"})
+
+
+def test_the_last_block_of_a_shortened_round_waits_for_its_timeout_only_once():
+    def cut(count):
+        """500 arrivals per second in blocks of 200. The rest waits for a timeout of 2 s."""
+        numbers = np.arange(count)
+        blocks = numbers // 200
+        is_full = blocks < count // 200
+        ended = (blocks * 200 + np.where(is_full, 199, 1000)) / 500
+        return make_transactions(numbers / 500, ended, blocks)
+
+    short, whole = cut(1100), cut(50_100)
+
+    found = fabric_round_figures._lengthen(
+        short, 50_100, {"mean latency": short["latency_s"].mean(), "maximum latency": 2}
+    )
+
+    assert found["mean latency"] == pytest.approx(whole["latency_s"].mean(), rel=0.01)
+
+
 @pytest.mark.parametrize("capacity", [1000, 50])
 def test_a_shortened_round_is_extrapolated_as_a_queue_grows(capacity):
     def serve(count):
         """100 arrivals per second at a server, and then a delay of 0.5 s."""
         sent = np.arange(count) / 100
         ended = np.maximum(sent, np.arange(count) / capacity) + 0.5
-        return pd.DataFrame({"submit_s": sent, "end_s": ended, "latency_s": ended - sent})
+        return make_transactions(sent, ended)
 
     short, whole = serve(600), serve(6000)
 
@@ -277,7 +300,7 @@ def test_a_part_of_a_report_is_held_out(count, asked, held_out):
 
 def test_an_extrapolated_throughput_is_the_send_rate_of_workers_that_send_together():
     sent = np.arange(80) // 4 * 0.4
-    short = pd.DataFrame({"submit_s": sent, "end_s": sent + 1, "latency_s": 1.0})
+    short = make_transactions(sent, sent + 1)
 
     found = fabric_round_figures._lengthen(short, 50_000, {"mean latency": 1, "maximum latency": 1})
 

@@ -151,9 +151,11 @@ def _lengthen(
     """Mean latency and throughput of a round of `count` transactions, from those of its shortened
     simulation.
 
-    The time after the last transaction is sent stays the same, unless the round is overloaded: then
-    latency keeps growing in proportion to the transactions that were sent. That rough estimate
-    suffices for the slopes of a fit; for other uses, check `needs_full_length` first.
+    The added transactions are like those between the first and the last block, because only the
+    last one must wait for its timeout. The time after the last transaction is sent stays the same,
+    unless the round is overloaded: then latency keeps growing in proportion to the transactions
+    that were sent. That rough estimate suffices for the slopes of a fit; for other uses, check
+    `needs_full_length` first.
     """
     if not 3 <= len(transactions) < count:
         return {}
@@ -167,8 +169,12 @@ def _lengthen(
     duration = (
         transactions["end_s"].max() - transactions["submit_s"].min() + more * (sending + growth)
     )
+    blocks = transactions["block"]
+    is_inner = blocks.between(blocks.min(), blocks.max(), inclusive="neither")
+    inner = transactions.loc[is_inner & (transactions["code"] == "VALID"), "latency_s"]
+    added = short["mean latency"] if inner.empty else inner.mean()
     return {
-        "mean latency": short["mean latency"] + more * growth / 2,
+        "mean latency": (short["mean latency"] + more * added) / (1 + more) + more * growth / 2,
         "throughput": count / duration,
         "maximum latency": short["maximum latency"] + more * growth,
     }
