@@ -153,3 +153,19 @@ def test_the_identities_of_two_organizations_do_not_share_a_cache():
 
     assert many["cpu"] == pytest.approx(few["cpu"], rel=0.05)
     assert many["latency"] == pytest.approx(few["latency"], rel=0.05)
+
+
+@pytest.mark.long
+def test_gossip_that_fills_its_thread_is_an_overload_even_if_its_backlog_levels_off():
+    """Peers that lag learn more from snapshots, and so pass fewer heights on."""
+    scenario = il.Scenario.parse(LARGE_GROUP)
+    scenario.set("fabric.organizations[0].peers", 40).set("fabric.gossip.membership", "messages")
+    scenario.set("hosts.peer", {"speed": 0.007, "cores": 16}).set("fabric.orderers", 3)
+    scenario.set("workload.clients", 5)
+    scenario.set("network.link.delay", "1ms").set("workload.rounds[0].txDuration", "40s")
+
+    result = il.run(scenario)
+
+    threads = result.load[result.load["kind"] == "gossip-thread"]
+    assert (threads.loc[threads["time_s"] > 20, "busy"] > 0.99).all()
+    assert result.answer.overloaded == [1]

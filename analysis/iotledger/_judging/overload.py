@@ -53,7 +53,7 @@ def find_overload(tables: Tables, point: int) -> Overload | None:
                 has_end = flows.round_of(*place) and not batches.has_steady_load(*place)
                 is_unbounded = sign.growth > 0 and not has_end and not sign.is_of_clients
                 signs.append(replace(sign, flows=(flow.name,), is_unbounded=is_unbounded))
-    limit = _find_exceeded_limit(tables, point)
+    limit = _find_exceeded_limit(tables, point) or _find_saturating_gossip(tables, point)
     if signs:
         names = tuple(name for sign in signs for name in sign.flows)
         worst = max(signs, key=lambda sign: (sign.is_unbounded, sign.growth))
@@ -133,4 +133,16 @@ def _find_exceeded_limit(tables: Tables, point: int) -> Overload | None:
             codes = events.loc[events["event"] == restrictions.RATE_LIMITED, "cause_code"]
             if (codes.map(causes.kind_of) == "overload").any():
                 return Overload(f"{use.name} stays exhausted, and drops messages")
+    return None
+
+
+def _find_saturating_gossip(tables: Tables, point: int) -> Overload | None:
+    """Return a peer's resource, if membership gossip alone saturates it.
+
+    Its backlog need not grow steadily, because peers that lag pass fewer messages on.
+    """
+    for use in load.of_points(tables).get(point, []):
+        if (share := use.busy * use.gossip) >= load.FULL:
+            name = load.NAMES[use.kind].format(use.node)
+            return Overload(f"membership gossip alone takes {percent(share)} of {name}")
     return None
