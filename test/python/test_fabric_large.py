@@ -95,6 +95,19 @@ def test_trust_gives_the_measured_range_for_large_machines(settings: dict[str, A
 
 
 @pytest.mark.long
+def test_only_a_throughput_gets_the_range_of_large_machines() -> None:
+    load = {f"{ROUND}.txNumber": 3000, f"{ROUND}.rateControl.opts.slots": 1500}
+
+    throughput, latency = (
+        il.run(describe("blog", {**load, "answer": [figure]})).answer.trust.text
+        for figure in ("throughput", "mean latency")
+    )
+
+    assert re.search(r"The real throughput .*may be [\d,]+ to [\d,]+", throughput)
+    assert "not compared for latency" in latency and "The real" not in latency
+
+
+@pytest.mark.long
 @pytest.mark.parametrize(
     "settings, caveat",
     [

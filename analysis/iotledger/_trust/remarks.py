@@ -9,7 +9,7 @@ import math
 from dataclasses import dataclass, field
 from typing import Any, Mapping, NamedTuple, Sequence
 
-from .._base.definitions import BATTERY
+from .._base.definitions import BATTERY, LATENCY, THROUGHPUT
 from .._base.text import human, listed, noun, shortened, wrapped
 from . import ranges
 from .ranges import OPERATIONS, Departure
@@ -183,6 +183,9 @@ def of_cost(
         briefly = _tell_error(error, is_brief=True) if error else "is not validated"
         if cost.error and not error:
             briefly += " for this figure"
+        elif "quantities" in error and focus.kind in (LATENCY, THROUGHPUT) and not is_covered:
+            omission = f", but was not compared for {focus.kind}"
+            known, briefly = known + omission, briefly + omission
         rank = MINOR if is_minor else PLAIN
         return Remark(rank, share, [f"{title} {known}.", f"{title} {briefly}."])
     lead = f"{title} is extrapolated to" if outside else f"{title} has only estimates for"
