@@ -226,14 +226,14 @@ def test_another_program_or_profile_makes_a_run_anew(tmp_path, monkeypatch):
 def test_a_longer_axis_keeps_the_runs_that_are_there(quick, tmp_path):
     out = run_sweep(tmp_path, TWO_AXES)
     before = stamps(out)
-    run_sweep(tmp_path, TWO_AXES.replace("[3, 10]", "[2, 3, 10]"), replace=True)
+    run_sweep(tmp_path, TWO_AXES.replace("[3, 10]", "[2, 3, 10]"))
     after = stamps(out)
     assert (after["0006-devices=10,delay=5ms/run2/manifest.json"]
             == before["0004-devices=10,delay=5ms/run2/manifest.json"])
     assert len(after) == 12
 
 
-OTHERS = [TWO_AXES.replace("[3, 10]", "[10]"), TWO_AXES.replace("[3, 10]", "[3, 10, 100]"),
+OTHERS = [TWO_AXES.replace("[3, 10]", "[10]"), TWO_AXES.replace("[3, 10]", "[3, 100]"),
           TWO_AXES.replace("repetitions: 2", "repetitions: 1"), "seed: 2\n" + TWO_AXES,
           "name: fake-sweep\n"]
 

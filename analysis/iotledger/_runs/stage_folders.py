@@ -30,6 +30,7 @@ def begin(plan: Plan, may_replace: bool) -> Pairs:
     @throws OtherResults if the folder has runs of another scenario, and these may not be replaced
     """
     changed: Pairs = sweeps.check_folder(plan, may_replace)
+    sweeps.renumber(plan)
     sweeps.check_stages(plan, may_replace)
     for point in plan.points:
         _adopt_plain_runs(plan, point)

@@ -35,7 +35,7 @@ from .._base.text import noun
 from .._base.traces import Traces
 from .._evaluation import conditions
 from .._results import merge
-from .._store import cpp_results, folders, manifest, profile_facts, trace_files
+from .._store import cpp_results, folders, growth, manifest, profile_facts, trace_files
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors
 from .fork_server import SERVERS
@@ -233,6 +233,7 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
         if replace or not (plan.out / "scenario.yaml").exists():  # otherwise that file tells whose stages it has
             check_folder(plan, replace)
+            renumber(plan)
             check_stages(plan, replace)
         waiting = begin(plan, replace)
         if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
@@ -258,6 +259,7 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
     Traces stay as long as their runs do. @return as `prepare` does @throws as `execute` does
     """
     changed = check_folder(plan, replace)
+    renumber(plan)
     has_traces = (plan.out / trace_files.FOLDER).is_dir()
     earlier = folders.identify_runs(plan.out.glob(f"{folders.POINTS}/run*")) if has_traces else set()
     cpp_results.forget(plan.out)
@@ -277,11 +279,23 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
 def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
     """Refuses a folder that a plan may not write to. @return the defaults that have changed since its results"""
     _check_place(plan.out)
-    changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
+    try:
+        changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
+    except folders.OtherResults:
+        if not growth.is_extended_by(plan.out, plan.points, plan.repetitions, _scenarios_by_folder(plan), plan.inputs):
+            raise
+        changed = {}
     if not replace and any(warning.code == _core.Code.STORED_SWEEP for warning in plan.tasks[0].warnings):
         folders.check_points(plan.out, _scenarios_by_folder(plan), plan.inputs)  # the same text gave others then
     plan.inputs.check_place(plan.out)
     return changed
+
+
+def renumber(plan: Plan) -> None:
+    """Gives the points that a plan's folder has already their folders in the plan."""
+    if names := {old: new for old, new in growth.match(plan.out, plan.points).items() if old != new}:
+        _withdraw_merged(plan.out)
+        growth.rename(plan.out, names)
 
 
 def check_stages(plan: Plan, replace: bool) -> None:
@@ -447,8 +461,8 @@ def _check_place(out: Path) -> None:
 
 
 def _adopt(folder: Path, planned: Iterable[str], scenario_yaml: str) -> None:
-    """Renames a point's folder whose number changed because the sweep grew or shrank, or whose label changed
-    because a swept file is named by its copy."""
+    """Renames a point's folder that `renumber` does not recognize, because another release has stored its scenario
+    in other words. Its number may have changed, or its label, because a swept file is named by its copy."""
     number, dash, label = folder.name.partition("-")
     if dash and not folder.exists():
         for other in sorted(folder.parent.glob("[0-9]*-*")):

@@ -191,7 +191,7 @@ def _with_defaults_of_stages(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
 
 def _vary_by_point(folder: Path, keys: Iterable[str]) -> set[str]:
     """Return those of the dotted keys whose values differ between the points of a stored sweep."""
-    points = [dict(stored.flat(_scenario_in(path.parent))) for path in folder.glob(f"{POINTS}/scenario.yaml")]
+    points = [dict(stored.flat(read_scenario(path.parent))) for path in folder.glob(f"{POINTS}/scenario.yaml")]
     return {key for key in keys if any(point.get(key) != points[0].get(key) for point in points)}
 
 
@@ -223,10 +223,10 @@ def _facts_of(folder: Path) -> dict[str, Any] | None:
         for path in folder.glob(f"{STAGES}/{POINTS}-x1/{POINTS}/run*/{manifest.NAME}"):
             with contextlib.suppress(manifest.ResultError):
                 runs.append(manifest.load(path.parent))
-    return {"scenario": _scenario_in(folder), "written": runs[0].get("written"), "origins": origins} if runs else None
+    return {"scenario": read_scenario(folder), "written": runs[0].get("written"), "origins": origins} if runs else None
 
 
-def _scenario_in(folder: Path) -> dict[str, Any]:
+def read_scenario(folder: Path) -> dict[str, Any]:
     """The resolved scenario that stands in a sweep's folder."""
     try:
         scenario = yaml_value((folder / "scenario.yaml").read_text(encoding="utf-8"))
