@@ -21,7 +21,7 @@ from .._base.frames import places
 from .._base.quantities import by_run
 from .._subjects import flows, periods, trials
 from .._subjects.flows import Flow, Operations
-from .._subjects.subject import Tables
+from .._subjects.subject import Tables, once
 from . import stability
 from .clusters import Bounds, Clusters, MeanBounds, PercentileBounds, ShareBounds
 from .intervals import BATCHES, PRINTED, Ranks, Spread
@@ -79,12 +79,20 @@ def of_operations(
     tables, flow, point = place
     order = np.lexsort((operations.begins, operations.runs))
     series, begins, runs = series[order], operations.begins[order], operations.runs[order]
-    nodes = flows.senders(*place)
-    cycle, duration = nodes["cycle_s"].max(), nodes["duration_s"].max()
-    if (nodes["cycle_s"] > nodes["interval_s"]).any() and cycle <= duration:
-        is_in_whole_cycle = begins < begins.min() + duration // cycle * cycle
+    if whole_cycles := _time_whole_cycles(tables, flow._replace(to=""), point):
+        is_in_whole_cycle = begins < begins.min() + whole_cycles
         value = _reaching_part(value, statistic, series, series[is_in_whole_cycle], PART_OF_CYCLE)
     return of_series(value, statistic, series, runs, has_steady_load(*place))
+
+
+@once
+def _time_whole_cycles(tables: Tables, flow: Flow, point: int) -> float:
+    """Return how long the whole cycles of a flow's traffic last [s]; 0 if it has none."""
+    nodes = flows.senders(tables, flow, point)
+    cycle, duration = nodes["cycle_s"].max(), nodes["duration_s"].max()
+    if (nodes["cycle_s"] > nodes["interval_s"]).any() and cycle <= duration:
+        return float(duration // cycle * cycle)
+    return 0.0
 
 
 def with_trials(
@@ -183,6 +191,8 @@ def has_passing_outage(tables: Tables, point: int, operations: Operations) -> bo
 
     The failures of its batches then differ by the schedule of the faults, and not by chance.
     """
+    if operations.is_good.all():
+        return False
     faults = tables.faults[tables.faults["point"] == point]
     if faults.empty or not (faults["end_s"] < operations.begins.max()).all():
         return False

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from typing import Callable, Collection, Iterator, Mapping
 
 import numpy as np
@@ -20,7 +20,7 @@ from .._base.text import noun, percent
 from .._subjects import flows, telemetry, trials
 from .._subjects.flows import Flow, Operations
 from .._subjects.publishes import ACKS
-from .._subjects.subject import Tables
+from .._subjects.subject import Tables, once
 from . import batches, flow_caveats, subscriber_samples
 from .clusters import ShareBounds
 from .conditions import split_subscribers
@@ -51,6 +51,8 @@ class FlowMetrics:
         ]
         self.main = [flow for flow in reported if not flow.is_preparing] or reported or self.flows
         """The flows that a term covers unless it names one."""
+        # A condition, the answer and its trust statement all ask for the same values.
+        self._find = cache(self._find_anew)
         self._by_row_prefix: dict[tuple[str, str], list[Flow]] = {}
         for flow in self.flows:
             for key in (flow.activity.name, flow.prefix), (
@@ -78,13 +80,24 @@ class FlowMetrics:
         @param with_groups whether to add a minor metric for each group of subscribers, as a loss
             always does
         """
+        with_groups = with_groups or quantity in (LOSS, SUCCESS)
+        return list(self._find(quantity, subject, statistic, frozenset(variants), with_groups))
+
+    def _find_anew(
+        self,
+        quantity: str,
+        subject: str,
+        statistic: str,
+        variants: Collection[str],
+        with_groups: bool,
+    ) -> list[Metric]:
         is_share = quantity in (LOSS, SUCCESS)
         for senders, to in dict.fromkeys(
             [(subject, ""), split_subscribers(subject), ("", subject)]
         ):
             named = self.named(senders)
             found = [] if to else [self.make(flow, quantity, statistic, variants) for flow in named]
-            for flow in named if to or is_share or with_groups else ():
+            for flow in named if to or with_groups else ():
                 for part in self._divide(flow, to, is_share):
                     metric = self.make(part, quantity, statistic, variants)
                     found.append(replace(metric, is_minor=not to))
@@ -93,7 +106,7 @@ class FlowMetrics:
                 found += self._further_shares(quantity, senders, to, covered, variants)
             if found:
                 break
-        return found
+        return [replace(metric, evaluate=cache(metric.evaluate)) for metric in found]
 
     def _divide(self, flow: Flow, to: str, is_share: bool) -> list[Flow]:
         """Return a flow to the named subscribers, or else to each of its groups of subscribers."""
@@ -314,10 +327,11 @@ class FlowMetrics:
                 samples[group, ""] = row.samples if row else {}
         has_traffic = not subject and "publisher" in (*covered, *counted)
         if has_traffic or subject.startswith(telemetry.PUBLISHERS):
-            for entry, counts in telemetry.count_by_entry(self._tables, is_steady).groupby("entry"):
+            by_entry = subscriber_samples.losses_by_entry(self._tables, is_steady)
+            for entry, losses in by_entry.items():
                 if has_traffic or subject == entry:
-                    counted[entry] = Losses(self._tables, counts)
-                    samples[entry, ""] = counted[entry].to("")
+                    counted[entry] = losses
+                    samples[entry, ""] = losses.to("")
         if to:
             samples.clear()
         for senders, losses in counted.items():
@@ -357,7 +371,7 @@ class FlowMetrics:
         is_counted = ~operations.is_pending
         if is_entry:
             nodes = trials.of_table(self._tables, flow.activity).nodes[operations.positions]
-            is_counted &= (self._tables.nodes["key"].reindex(nodes) == senders).to_numpy()
+            is_counted &= np.isin(nodes, _find_entries(self._tables).get(senders, ()))
         ended = operations[is_counted]
         failed = 1.0 - ended.is_good
         value = batches.with_trials(value, batches.SHARE, failed, ended.positions, place)
@@ -395,6 +409,13 @@ class FlowMetrics:
         successes = np.count_nonzero((times > period.warm) & (times <= period.last))
         share = self._tables.shares.get(flow.activity.name, 1.0)
         return successes / share / (period.last - period.warm)
+
+
+@once
+def _find_entries(tables: Tables) -> dict[str, NDArray[np.int64]]:
+    """Return the labels of the rows of nodes.csv, by the key of the scenario that has the nodes."""
+    labels = tables.nodes.groupby("key").groups
+    return {str(key): np.asarray(of_key) for key, of_key in labels.items()}
 
 
 def _counted_loss(samples: Mapping[int, Sample], point: int, run: int | None) -> Value:

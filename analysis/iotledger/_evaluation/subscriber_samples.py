@@ -6,42 +6,57 @@
 from __future__ import annotations
 
 import numpy as np
-import pandas as pd
+from numpy.typing import NDArray
 
 from .._base.definitions import LATENCY, THROUGHPUT
 from .._store import whole
 from .._store.measures import of_ends
-from .._subjects import balance, flows
+from .._subjects import balance, flows, telemetry
 from .._subjects.flows import Flow
 from .._subjects.subject import Tables, once
 from .._subjects.subscribers import Subscribers
 from .samples import Sample
 
+COLUMNS = ["point", "run", "count", "failed"]  # the last counts those of the messages that failed
+
 
 class Losses:
     """The losses of some publishers, in all and for each subscriber."""
 
-    def __init__(self, tables: Tables, counts: pd.DataFrame):
-        """@param counts with `point`, `run`, `subscriber`, `count`, and the count that `failed`"""
+    def __init__(self, counts: NDArray[np.int64], subscribers: Subscribers):
+        """@param counts rows with the COLUMNS @param subscribers of the same rows"""
         self._counts = counts
-        self.subscribers = Subscribers(tables, counts)
+        self.subscribers = subscribers
 
     def to(self, name: str) -> dict[int, Sample]:
         """Return the loss of a subscriber or a group by point; without a name, that of all."""
         counts = self._counts[self.subscribers.select(name)] if name else self._counts
-        sums = counts.groupby(["point", "run"], as_index=False)[["count", "failed"]].sum()
         samples = {}
-        for point, runs in sums.groupby("point"):
-            ended = runs["count"].to_numpy(dtype=float)
-            shares = runs["failed"].to_numpy(dtype=float) / ended
-            samples[int(point)] = Sample(shares, runs["run"].to_numpy(), weights=ended)
+        for point in np.unique(counts[:, 0]):
+            _, runs, ended, failed = counts[counts[:, 0] == point].T
+            numbers, places = np.unique(runs, return_inverse=True)
+            totals = np.bincount(places, weights=ended)
+            shares = np.bincount(places, weights=failed) / totals
+            samples[int(point)] = Sample(shares, numbers, weights=totals)
         return samples
 
 
 @once
 def losses_of(tables: Tables, group: str) -> Losses:
     """Return the losses of a group of the message balance."""
-    return Losses(tables, balance.count_by_subscriber(tables, group))
+    counts = balance.count_by_subscriber(tables, group)
+    return Losses(counts[COLUMNS].to_numpy(dtype=np.int64), Subscribers(tables, counts))
+
+
+@once
+def losses_by_entry(tables: Tables, is_steady: bool) -> dict[str, Losses]:
+    """Return the losses of each entry of `traffic.publishers`, if there are several."""
+    counts = telemetry.count_by_entry(tables, is_steady)
+    numbers, subscribers = counts[COLUMNS].to_numpy(dtype=np.int64), Subscribers(tables, counts)
+    return {
+        str(entry): Losses(numbers[positions], subscribers.take(positions))
+        for entry, positions in counts.groupby("entry").indices.items()
+    }
 
 
 @once

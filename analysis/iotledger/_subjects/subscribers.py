@@ -44,8 +44,14 @@ class Subscribers:
     def select(self, name: str) -> NDArray[np.bool_]:
         """Return whether each row is for a group or subscriber."""
         if name in self._groups.categories:
-            return np.asarray(self._groups == name)
+            return np.asarray(self._groups.codes == self._groups.categories.get_loc(name))
         return np.asarray(self._rows[self._column] == name)
+
+    def take(self, positions: NDArray[np.intp]) -> Subscribers:
+        """Return the same for some of the rows, without looking their groups up again."""
+        part = Subscribers(self._tables, self._rows.iloc[positions], self._column)
+        part._groups = pd.Categorical(np.asarray(self._groups[positions]))
+        return part
 
     @cached_property
     def _groups(self) -> pd.Categorical:
