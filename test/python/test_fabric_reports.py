@@ -41,5 +41,16 @@ def test_the_manual_states_the_recorded_errors(capsys):
     latencies = figures.query("use == 'held out' and quantity == 'mean latency'")
     assert (latencies["error_after"].abs() <= 0.15).mean() >= 0.85
     errors = 100 * latencies["error_before"]
-    claim = f"up to {errors.max():.0f} % too high, and up to {-errors.min():.0f} % too low"
-    assert claim in page
+    assert f"up to {errors.max():,.0f} % too high" in page
+    overloaded = latencies.loc[latencies["tps"] >= fabric_reports.OVERLOAD, "error_after"]
+    assert f"{(1 + overloaded).between(1 / 1.5, 1.5).sum()} of the 6 calibrated latencies" in page
+
+
+def test_an_overloaded_round_may_be_off_by_the_same_factor_in_both_directions(capsys):
+    figures = pd.read_csv(RECORDED)
+    overloaded = figures.query("tps >= 680 and quantity == 'mean latency'").index
+    figures.loc[overloaded, "error_after"] = [-0.4, -0.3, 0, 0.4, 0.45, 0.6]
+
+    fabric_reports.print_errors(figures)
+
+    assert re.search(r"mean latency\W+after\W+4 of 6 ", capsys.readouterr().out)

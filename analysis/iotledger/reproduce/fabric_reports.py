@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import itertools
 from pathlib import Path
-from typing import Any, Collection
+from typing import Any, Collection, Mapping, Sequence
 
 import pandas as pd
 import yaml
@@ -20,6 +20,7 @@ from .._base.text import print_table
 from .._calibrate.fabric_inputs import read_load
 from .._calibrate.fabric_loads import Load, Use
 from .._calibrate.fabric_output import write_error
+from .._calibrate.fabric_round_figures import needs_full_length
 from .._results.merge import write_text
 from .._runs import sweeps
 from .._runs.scenario import Scenario
@@ -30,8 +31,12 @@ FITTED = ("fabpub80tps", "fabpub320", "fabpub560")  # the reports that costs.yam
 COSTS = {"before": "epyc-2-core", "after": str(MEASURED / "costs.yaml")}
 ROUND = "transfer"  # the one that is compared; the others prepare it
 QUANTITIES = {"mean latency": "Avg Latency (s)", "throughput": "Throughput (TPS)"}
-TIMEOUTS = 4  # simulated length of the round [batch timeouts]
+TIMEOUTS = 4  # length of the shortened round [batch timeouts]
+OVERLOAD = 680  # [1/s] from this rate, the real latency rises, and 48 % or more of the round fail
+FACTOR = 1.5  # within which a latency under overload counts as predicted
 PREFERRED_SIZE = 4  # [KB] of PreferredMaxBytes per MaxMessageCount; the source's gen_configtx.py
+
+Case = tuple[str, str]  # the name of a report, and a key of COSTS
 
 
 def run(out: Path, jobs: int | None) -> None:
@@ -55,19 +60,22 @@ def compare(
     if names:
         rounds = rounds[rounds["report"].isin(names)]
     reports = rounds[rounds["Name"] == ROUND].set_index("report")
-    points: list[Point] = []
-    loads = {}
-    for name in reports.index:
-        of_report = rounds[rounds["report"] == name]
-        loads[name] = write_inputs(name, of_report, out / "inputs")
-        for stage, costs in COSTS.items():
-            scenario = loads[name].scenario.copy().set("fabric.costs", costs)
-            scenario.set("workload.rounds", _to_workload(_shorten(of_report)))
-            points.append(Point.of(len(points) + 1, {}, f"{name}-{stage}", scenario.core))
-    runs = out / "runs"
-    plan = sweeps.plan_points(points, 1, runs)
-    with sweeps.locked(runs):
-        sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
+    by_report = {name: rounds[rounds["report"] == name] for name in reports.index}
+    loads = {name: write_inputs(name, by_report[name], out / "inputs") for name in reports.index}
+
+    def simulate(cases: Sequence[Case], is_shortened: bool) -> dict[Case, Path]:
+        scenarios = {}
+        for name, stage in cases:
+            workload = _to_workload(_select_rounds(by_report[name], is_shortened))
+            scenario = loads[name].scenario.copy().set("fabric.costs", COSTS[stage])
+            scenarios[name, stage] = scenario.set("workload.rounds", workload)
+        return _run(scenarios, out / ("runs" if is_shortened else "full-runs"), jobs, progress)
+
+    steady = reports.index[reports["tps"] < OVERLOAD]
+    short = simulate(list(itertools.product(steady, COSTS)), is_shortened=True)
+    short = {case: folder for case, folder in short.items() if not needs_full_length(folder)}
+    remaining = [case for case in itertools.product(reports.index, COSTS) if case not in short]
+    folders = {**short, **simulate(remaining, is_shortened=False)}
     rows = []
     for name, quantity in itertools.product(reports.index, QUANTITIES):
         row = {
@@ -78,11 +86,27 @@ def compare(
             "measured": reports.at[name, QUANTITIES[quantity]],
         }
         for stage in COSTS:
-            (folder,) = (runs / f"{name}-{stage}").glob("run*")
-            row[stage] = loads[name].measure(folder, True)[f"{ROUND}: {quantity}", Use.HELD_OUT]
+            simulated = loads[name].measure(folders[name, stage], (name, stage) in short)
+            row[stage] = simulated[f"{ROUND}: {quantity}", Use.HELD_OUT]
             row[f"error_{stage}"] = row[stage] / row["measured"] - 1
         rows.append(row)
     return pd.DataFrame(rows)
+
+
+def _run(
+    scenarios: Mapping[Case, Scenario], out: Path, jobs: int | None, progress: Progress | None
+) -> dict[Case, Path]:
+    """Simulate each scenario once, and return the folders of the runs."""
+    if not scenarios:
+        return {}
+    points = [
+        Point.of(number, {}, "-".join(case), scenario.core)
+        for number, (case, scenario) in enumerate(scenarios.items(), 1)
+    ]
+    plan = sweeps.plan_points(points, 1, out)
+    with sweeps.locked(out):
+        sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
+    return {case: out / point.folder / "run1" for case, point in zip(scenarios, points)}
 
 
 def write_inputs(name: str, rounds: pd.DataFrame, folder: Path) -> Load:
@@ -114,9 +138,6 @@ def _to_scenario(rounds: pd.DataFrame) -> dict[str, Any]:
         clients=report.workers * report.organizations,
         rounds=_to_workload(rounds),
     )
-    # The real clients did not use service discovery, so every peer endorsed.
-    for operation in keys["workload"]["operations"].values():
-        operation["endorsers"] = [f"{name}MSP" for name in organizations]
     return keys
 
 
@@ -132,9 +153,11 @@ def _to_workload(rounds: pd.DataFrame) -> list[dict[str, Any]]:
     ]
 
 
-def _shorten(rounds: pd.DataFrame) -> pd.DataFrame:
-    """Return the rounds with a shorter ROUND, and without the warm-up, which no model needs."""
+def _select_rounds(rounds: pd.DataFrame, is_shortened: bool) -> pd.DataFrame:
+    """Return the rounds without the warm-up, which no model needs. Only ROUND is shortened."""
     rounds = rounds[rounds["Name"] != "warmup"]
+    if not is_shortened:
+        return rounds
     counts = TIMEOUTS * rounds["batch_timeout_s"] * rounds["tps"]
     return rounds.assign(tx_number=rounds["tx_number"].mask(rounds["Name"] == ROUND, counts))
 
@@ -177,6 +200,23 @@ def print_errors(figures: pd.DataFrame) -> None:
     print_table(
         "reports kept out of the fit",
         ("quantity", "calibration", f"within {100 * TOLERANCE:.0f} %", "median error", "range"),
+        rows,
+        ("quantity", "calibration"),
+    )
+    print()
+    _print_overload(held_out[held_out["tps"] >= OVERLOAD])
+
+
+def _print_overload(figures: pd.DataFrame) -> None:
+    rows = []
+    for quantity, stage in itertools.product(QUANTITIES, COSTS):
+        errors = figures.loc[figures["quantity"] == quantity, f"error_{stage}"]
+        is_close = (1 + errors).between(1 / FACTOR, FACTOR)
+        extremes = f"{write_error(errors.min())} to {write_error(errors.max())}"
+        rows.append((quantity, stage, f"{is_close.sum()} of {len(errors)}", extremes))
+    print_table(
+        f"of these, the overloaded ones (from {OVERLOAD} TPS)",
+        ("quantity", "calibration", f"within a factor of {FACTOR}", "range"),
         rows,
         ("quantity", "calibration"),
     )

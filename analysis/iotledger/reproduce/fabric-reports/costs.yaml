@@ -3,7 +3,7 @@
 # All other values are those of the starting profile. `iot-ledger reproduce fabric-reports` prints the command.
 format: 1
 name: ryzen-5600x
-description: the network of fabpub80tps.html
+description: the network of fabpub80tps.csv
 library: fitted, starting from the profile epyc-2-core
 host:
   Slice: 1500us
@@ -40,6 +40,7 @@ peer:
   GatewayNotify: 132us
   ValidateTransaction: 205us
   ValidateByte: 40ns
+  DecodeTransaction: 28us
   StateValidateTransaction: 15us
   AppendTransaction: 14us
   CommitByte: 12ns
@@ -47,13 +48,13 @@ peer:
   WriteHistoryTransaction: 37us
   PrivateWriteSet: 50us
   BlockByte: 6ns
-  ReceiveBlock: 877us
+  ReceiveBlock: 2500us
   GossipMessage: 194us
-  ValidateBlock: 1400us
-  AppendBlock: 400us
+  ValidateBlock: 450us
+  AppendBlock: 850us
   IndexBlock: 300us
   WriteState: 100us
-  WriteHistory: 1200us
+  WriteHistory: 100us
 orderer:
   BroadcastCost: 574us
   BroadcastKilobyteCost: 20us
@@ -104,17 +105,17 @@ chaincode:
   RangeResult: 54us
   Byte: 31ns
 factors:
-  Validation: 0.563
+  Validation: 0.896
   Commit: 1.21
   Disk: 0.673
-  Endorsement: 1.04
-  Chaincode: 1.04
+  Endorsement: 0.987
+  Chaincode: 1.12
   Ordering: 1.08
-  Client: 0.692
+  Client: 0.288
 network:
   AddedDelay: 62us
 measured:
-  setup: the network of fabpub80tps.html
-  note: 'Costs that the measurements did not determine: commit, disk sync, endorsement, chaincode, ordering and waking up. The scenario did not seem to describe the measured load.'
-  error: {of: held-out latency, values: 3, median: 0.038, within15: 0.667, largest: 0.793, ratios: [0.207, 1.038], quantities: [latency]}
-  range: {organizations: 3, peers: 3, orderers: 2, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], operations: [writes], sdk: [fabric-network], peerCores: 12, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: 3.0e-05, tps: [79.2, 472], transactionsPerBlock: [116, 244], envelopeBytes: 5100}
+  setup: the network of fabpub80tps.csv
+  note: 'Costs that the measurements did not determine: commit, disk sync, endorsement, chaincode, ordering, client, waking up and network delay. The scenario did not seem to describe the measured load.'
+  error: {of: held-out latency, values: 3, median: 0.038, within15: 0.667, largest: 0.782, ratios: [0.218, 1.03], quantities: [latency]}
+  range: {organizations: 3, peers: 3, orderers: 2, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], operations: [writes], sdk: [fabric-network], peerCores: 7, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: 3.0e-05, tps: [78.6, 490], transactionsPerBlock: [116, 264], envelopeBytes: 5100}
