@@ -145,5 +145,5 @@ measured:
   error: {of: latency and throughput of writes and small reads, quantities: [latency, throughput], values: 135, median: 0.078, within15: 0.719, largest: 0.47}
   range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], operations: [reads, writes], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.016], tps: [0.446, 116], transactionsPerBlock: [1.15, 100], envelopeBytes: [4860, 6790]}
   largeMachines:
-    error: {of: peak throughput on 19 to 24 cores, quantities: [throughput], values: 6, ratios: [0.8, 1.11]}
+    error: {of: peak throughput on 19 to 24 cores, quantities: [throughput], values: 6, ratios: [0.8, 1.1]}
     range: {organizations: [2, 4], peers: [2, 8], orderers: [1, 3], version: ['2.4', '2.5'], operations: [writes], sdk: [fabric-gateway, fabric-gateway-node], peerCores: [19, 24], sharedHost: [false], delay: [5.0e-05, 0.0002], tps: [2695, 3560], transactionsPerBlock: [50, 670], envelopeBytes: [3037, 5003]}

@@ -29,7 +29,7 @@ LARGE_GROUP = """
 answer: [peer cpu, mean latency]
 network: { fidelity: message }
 fabric:
-  organizations: [{ name: Org1, peers: 400 }]
+  organizations: [{ name: Org1, peers: 450 }]
   orderers: 1
   gossip: { membership: load }
 workload:
@@ -136,7 +136,7 @@ def test_a_restarted_peer_has_lost_its_backlog(tmp_path):
 
 
 @pytest.mark.long
-def test_gossip_saturates_the_core_of_each_of_400_peers():
+def test_gossip_saturates_the_core_of_each_of_450_peers():
     answer = il.run(il.Scenario.parse(LARGE_GROUP)).answer
 
     assert answer.judgments[1].is_saturated or answer.overloaded
