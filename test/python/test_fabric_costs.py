@@ -37,11 +37,13 @@ def test_large_values_are_read_as_much_slower_as_was_published(profile, tmp_path
     path = tmp_path / "reads.yaml"
     path.write_text(READS.format(profile=profile), encoding="utf-8")
 
-    table = il.run(il.Scenario.load(path), out=tmp_path / "out").transactions
+    ratios = []
+    for seed in (1, 2, 3):  # the ratio of one such short run varies by 0.03
+        rounds = il.run(il.Scenario.load(path).set("seed", seed)).transactions.groupby("round")
+        rate = rounds.size() / (rounds["end_s"].max() - rounds["submit_s"].min())
+        ratios.append(rate["large"] / rate["small"])
 
-    rounds = table.groupby("round")
-    rate = rounds.size() / (rounds["end_s"].max() - rounds["submit_s"].min())
-    assert rate["large"] / rate["small"] == pytest.approx(PUBLISHED, abs=0.1)
+    assert sum(ratios) / len(ratios) == pytest.approx(PUBLISHED, abs=0.1)
 
 
 # The same source has 593 writes of 100 B a second and 117 of 64 KB.
