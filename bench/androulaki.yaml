@@ -27,7 +27,7 @@ fabric:
   BatchSize: { MaxMessageCount: 100000, PreferredMaxBytes: 2MB }
   BatchTimeout: 500ms                  # so that the last block does not lengthen this short run
   limits: { gatewayService: 0 }        # Fabric 1.1 has no gateway
-  gossip: { membership: load }
+  gossip: { enabled: false }           # ANY Readers would repeat its verifications, which Fabric 1.1 did not
 
 workload:
   clients: 10                          # one at each of ten endorsers

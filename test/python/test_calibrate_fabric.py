@@ -152,7 +152,7 @@ def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
 @pytest.mark.long
 @pytest.mark.usefixtures("quick")
 def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(folder, capsys):
-    real = run({"hosts.peer.speed": 0.5, "results.peerLogs": True, "seed": 7}, folder / "real")
+    run({"hosts.peer.speed": 0.5, "results.peerLogs": True, "seed": 7}, folder / "real")
 
     files = ["mine.yaml", "real/peer-logs/peer1.org1.log", "real/caliper.csv"]
     assert cli.main(["calibrate", "--fabric", *files]) == 0
@@ -173,11 +173,15 @@ def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(fol
     assert profile["measured"]["range"]["tps"] == pytest.approx(30, rel=0.15)
     assert Path("results/calibrate-mine-costs/errors.png").stat().st_size > 10_000
     assert "To determine client, add a Caliper round" in capsys.readouterr().out
-    fitted = run({"fabric.costs": str(folder / "mine-costs.yaml"), "seed": 7})
-    assert fitted.transactions["latency_s"].mean() == pytest.approx(
-        real.transactions["latency_s"].mean(), rel=0.02
+    costs = str(folder / "mine-costs.yaml")
+    slow, fitted = (  # the mean latency of one run varies by several percent
+        [run({**settings, "seed": seed}) for seed in range(7, 11)]
+        for settings in ({"hosts.peer.speed": 0.5}, {"fabric.costs": costs})
     )
-    assert "the network of peer1.org1.log" in " ".join(str(fitted.answer.trust).split())
+    assert sum(result.transactions["latency_s"].mean() for result in fitted) == pytest.approx(
+        sum(result.transactions["latency_s"].mean() for result in slow), rel=0.02
+    )
+    assert "the network of peer1.org1.log" in " ".join(str(fitted[0].answer.trust).split())
 
 
 @pytest.mark.long

@@ -64,7 +64,8 @@ def profile(folder, **costs):
 
 @pytest.mark.long
 def test_the_measured_runs_are_met(tmp_path):
-    rows = couchdb.compare(tmp_path, 1, ("commit", "1000 keys", "saturated"), repetitions=1)
+    rows = couchdb.compare(tmp_path / "others", 1, ("1000 keys", "saturated"), repetitions=1)
+    rows += couchdb.compare(tmp_path / "commit", 1, ("commit",))  # a difference of few blocks
 
     # Where LevelDB was measured too, only the difference or the ratio tells of CouchDB: the rest is
     # Fabric 2.4.3's.

@@ -149,11 +149,12 @@ def test_timers_of_bft_are_as_measured(tmp_path):
 
 def test_orderers_without_a_leader_find_a_restarted_one_after_grpcs_back_off(tmp_path):
     """Attempts after 1, 2.6, 5.2, 9.3, 15.8, 26.3 and 43.1 s, so the restart at 30 s is not noticed
-    at once.
+    at once. Each interval varies by up to 20 %, so the mean is compared with the real network's.
     """
-    rows = fabric_3_faults.compare(tmp_path, 1, ["f-raft4-kill-two-followers"], repetitions=1)
+    rows = fabric_3_faults.compare(tmp_path, 1, ["f-raft4-kill-two-followers"], repetitions=5)
 
-    assert 43 < next(row.simulated for row in rows if row.item == "new leader") < 53
+    (row,) = (row for row in rows if row.item == "new leader")
+    assert row.simulated == pytest.approx(row.published, rel=0.1)
 
 
 def test_own_runs_are_compared(tmp_path, capsys):
