@@ -35,7 +35,7 @@ class Losses:
         for point in np.unique(counts[:, 0]):
             _, runs, ended, failed = counts[counts[:, 0] == point].T
             numbers, places = np.unique(runs, return_inverse=True)
-            totals = np.bincount(places, weights=ended)
+            totals = np.bincount(places, weights=ended).astype(float)
             shares = np.bincount(places, weights=failed) / totals
             samples[int(point)] = Sample(shares, numbers, weights=totals)
         return samples
