@@ -205,7 +205,7 @@ def test_too_little_throughput_asks_for_more_load():
 @pytest.mark.long
 def test_the_limit_of_a_ledger_is_that_of_longer_runs():
     scenario = ledger(
-        hosts={"peer": {"speed": 0.03}},
+        hosts={"peer": {"speed": 0.1}},
         **{"fabric.organizations": 2, "network.fidelity": "message"},
     )
 
@@ -227,7 +227,7 @@ def test_the_limit_of_a_ledger_is_that_of_longer_runs():
 
 @pytest.mark.long
 def test_a_round_that_reads_finds_as_many_assets_as_it_needs():
-    scenario = ledger(hosts={"peer": {"speed": 0.03}})
+    scenario = ledger(hosts={"peer": {"speed": 0.1}})
     rounds = scenario["workload"]["rounds"]
     rounds.append({**rounds[0], "label": "read", "operation": "ReadAsset"})
 
