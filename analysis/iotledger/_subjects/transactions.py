@@ -38,7 +38,7 @@ OF_TRAFFIC = "traffic"  # that of the subscribers that anchor readings
 OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, OF_TRAFFIC, "keyVerification")  # no workload's, and so not in caliper.csv
 MOST_COMPARED_PEERS = 100  # Androulaki et al., EuroSys 2018; see doc/fabric-validation.rst
 MOST_ERRORS, LONGEST = 2, 130  # that notes quote, and the characters of each
-MOST_NAMED = 12  # rounds with further errors
+MOST_NAMED = 3  # rounds with further errors
 HINTS = {Cause.NO_RICH_QUERIES: "; set fabric.stateDatabase: CouchDB",
          Cause.UNKNOWN_COLLECTION: "; name the file that defines it in fabric.collections"}
 VAGUE = ("ABORTED", "UNKNOWN")  # statuses with which a gateway ends for all kinds of reasons
