@@ -223,7 +223,7 @@ def test_faster_peers_are_advised_although_an_orderer_is_the_busiest(tmp_path):
     keys = {"network.link.delay": "1ms", "hosts.peer.cores": 2, "crypto.execution": "modelled"}
     fabric = {"organizations": 2, "BatchSize": {"MaxMessageCount": 1}}
 
-    fields, _ = run(tmp_path, ledger(150, {"txDuration": "6s"}, fabric=fabric, **keys))
+    fields, _ = run(tmp_path, ledger(150, {"txDuration": "10s"}, fabric=fabric, **keys))
 
     tried = {experiment["key"]: experiment for experiment in fields["advice"]["experiments"]}
     assert fields["bottleneck"].startswith("twice hosts.peer.speed (for the commit pipeline of")

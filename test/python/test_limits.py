@@ -245,6 +245,8 @@ def test_a_gateways_limit_of_calls_is_named():
         **{
             "fabric.BatchTimeout": "2s",
             "fabric.limits.gatewayService": 10,
+            "fabric.costs": "none",  # CPU times and link delays would hold calls longer
+            "network.link.delay": "100us",
             "network.fidelity": "message",
         }
     )
@@ -259,7 +261,7 @@ def test_a_gateways_limit_of_calls_is_named():
 @pytest.mark.long
 def test_a_time_out_is_named_where_nothing_is_full():
     limit = il.find(
-        ledger(**{"network.fidelity": "message"}),
+        ledger(**{"network.fidelity": "message", "fabric.costs": "none"}),
         "fabric.BatchTimeout",
         "max latency < 2s",
         advice=True,

@@ -271,7 +271,7 @@ def test_further_runs_go_to_the_points_that_can_still_win(quick):
 
 @long
 def test_a_point_with_a_wide_interval_does_not_hide_the_best(quick):
-    control = {"type": "poisson", "opts": {"tps": 120}}
+    control = {"type": "poisson", "opts": {"tps": 140}}
     write = {"label": "write", "operation": "CreateAsset", "txDuration": 8, "rateControl": control}
     asked = {
         "require": "p95 latency < 600ms",
