@@ -17,7 +17,7 @@ from .._subjects.subject import Tables, once
 from .._subjects.subscribers import Subscribers
 from .samples import Sample
 
-COLUMNS = ["point", "run", "count", "failed"]  # the last counts those of the messages that failed
+COLUMNS = ["point", "run", "count", "failed"]  # `failed` is a part of `count`
 
 
 class Losses:
@@ -31,13 +31,14 @@ class Losses:
     def to(self, name: str) -> dict[int, Sample]:
         """Return the loss of a subscriber or a group by point; without a name, that of all."""
         counts = self._counts[self.subscribers.select(name)] if name else self._counts
+        points, runs, ended, failed = counts.T
         samples = {}
-        for point in np.unique(counts[:, 0]):
-            _, runs, ended, failed = counts[counts[:, 0] == point].T
-            numbers, places = np.unique(runs, return_inverse=True)
-            totals = np.bincount(places, weights=ended).astype(float)
-            shares = np.bincount(places, weights=failed) / totals
-            samples[int(point)] = Sample(shares, numbers, weights=totals)
+        for point in np.unique(points):
+            is_of_point = points == point
+            run_numbers, run_indices = np.unique(runs[is_of_point], return_inverse=True)
+            totals = np.bincount(run_indices, weights=ended[is_of_point]).astype(float)
+            shares = np.bincount(run_indices, weights=failed[is_of_point]) / totals
+            samples[int(point)] = Sample(shares, run_numbers, weights=totals)
         return samples
 
 
