@@ -1,5 +1,5 @@
 # 10,000 devices with TLS lose their broker for 30 s, and all come back at once. The sweep tries ECDSA instead of
-# RSA, and a random part in the devices' delays. doc/case-studies.rst has further remedies.
+# RSA, and a random part in the devices' delays. doc/faults.rst has further remedies.
 name: broker-restart
 question: How long until all TLS devices have reconnected after a broker restart?
 answer: [reconnect.last, p95 reconnect.wait, loss]

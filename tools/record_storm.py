@@ -2,7 +2,7 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 """Measures how a real mosquitto on loopback takes back clients that all come at once
-(doc/case-studies.rst).
+(doc/faults.rst).
 
     PYTHONPATH=analysis /usr/bin/python3 tools/record_storm.py FILE
 

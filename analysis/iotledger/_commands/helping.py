@@ -43,7 +43,7 @@ SCRIPT_COMMANDS = {
         "'group N' runs one of CI's three groups of slow suites. fuzz, random and mosquitto take "
         "--seconds, contrib takes an ns-3 source tree, and random takes scenarios to check. "
         "mosquitto compares the simulator with a real broker, and also takes --cases N, --seed S, "
-        "--record FILE and --replay FILE. See doc/testing.rst.",
+        "--record FILE and --replay FILE. See doc/architecture.rst.",
     ),
 }
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The reconnect storm (doc/case-studies.rst): a real mosquitto beside the simulator, and what
+"""The reconnect storm (doc/faults.rst): a real mosquitto beside the simulator, and what
 each remedy brings.
 
 storm-mosquitto.csv holds what tools/record_storm.py measured.
