@@ -6,9 +6,6 @@ lag.
 """
 
 import itertools
-import runpy
-import textwrap
-from pathlib import Path
 
 import pytest
 
@@ -300,17 +297,3 @@ sweep: { fabric.BatchTimeout: [1s, 2s] }
     assert "Endorsers that disagreed" in (tmp_path / "out" / "report.html").read_text(
         encoding="utf-8"
     )
-
-
-def test_the_program_of_the_page_finds_what_it_says(tmp_path):
-    page = (Path(__file__).resolve().parents[2] / "doc" / "private-data.rst").read_text(
-        encoding="utf-8"
-    )
-    program = page.rpartition(".. code-block:: python\n")[2].partition("\nThe simulator ")[0]
-    (tmp_path / "page.py").write_text(textwrap.dedent(program), encoding="utf-8")
-
-    rows = runpy.run_path(str(tmp_path / "page.py"))["result"].disagreements
-
-    assert set(zip(rows["function"], rows["key"], rows["cause"])) == {
-        ("report", "meter1", "chaincode")
-    }

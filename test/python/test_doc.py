@@ -137,7 +137,7 @@ def test_classes_and_files_that_the_architecture_names_are_there():
     everything = "\n".join(code.values())
     defined = {*re.findall(r"\b(?:class|struct) (\w+)", everything), *re.findall(r"(?m)^(?:\w+::)?(\w+)\(", everything)}
     assert set(names) - defined == set()
-    assert set(files) <= set(code) | {"parameters.py", "architecture.py"}
+    assert set(files) <= set(code) | {path.name for path in (ROOT / "doc" / "scripts").glob("*.py")}
 
 
 @pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md"])

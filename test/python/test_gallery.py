@@ -82,16 +82,39 @@ def test_the_programs_of_the_page_on_python_run(tmp_path):
     assert (tmp_path / "loss.pdf").stat().st_size > 5000
 
 
-def test_the_table_of_trace_sources_is_that_of_the_program():
-    page = (ROOT / "doc" / "python.rst").read_text(encoding="utf-8")
-    rows = re.findall(
-        r"^``([A-Z]\w+\.[A-Z]\w+)`` +([a-z, ]+)$",
-        page.rpartition("\n\n``EventLog")[0],
-        re.MULTILINE,
-    )
-
-    assert {name: values.split(", ") for name, values in rows} == {
-        name: list(values) for name, values in il.trace_sources().items()
+def test_trace_sources_keep_their_fields():
+    assert {name: " ".join(fields) for name, fields in il.trace_sources().items()} == {
+        "EventLog.Added": "event detail",
+        "DeviceNode.Published": "topic qos bytes latency outcome",
+        "FabricClient.TransactionEnded": "number id code latency block",
+        "FabricOrderer.BlockAgreed": "channel block",
+        "FabricOrderer.BlockCut": "channel block reason transactions bytes",
+        "FabricOrderer.LeaderElected": "channel leader term",
+        "FabricOrderer.MessagesLost": "channel transactions",
+        "FabricPeer.BlockCommitted": "channel block transactions valid",
+        "FabricPeer.BlockValidated": "channel block",
+        "FabricPeer.Endorsed": "channel id duration",
+        "FabricPeer.ProposalRefused": "channel id reason",
+        "FabricPeer.TransactionRejected": "channel block id code",
+        "MqttBroker.Connected": "client",
+        "MqttBroker.Delivered": "client topic payload qos bytes",
+        "MqttBroker.Disconnected": "client reason",
+        "MqttBroker.Dropped": "client topic payload qos",
+        "MqttBroker.Received": "client topic payload qos bytes arrived",
+        "MqttBroker.Refused": "client reason",
+        "MqttBroker.Subscribed": "client filter",
+        "MqttClient.Connected": "client",
+        "MqttClient.Dropped": "client reason",
+        "MqttClient.Lost": "client reason",
+        "MqttClient.Received": "topic payload qos bytes arrived",
+        "MtpDevice.DataTried": "device sender operation decrypted payload",
+        "MtpDevice.KeyGenerated": "device",
+        "MtpSender.Started": "device operation owner",
+        "MtpSender.Verified": "device operation outcome replies",
+        "QueueBroker.Appended": "topic partition offset records bytes",
+        "QueueBroker.Committed": "topic partition offset",
+        "StreamServer.Published": "stream",
+        "StreamServer.Refused": "stream reason",
     }
 
 

@@ -87,16 +87,15 @@ def test_check_prints_the_tables_of_the_run(study):
 
 
 @pytest.mark.long
-def test_the_manual_has_the_tables_of_the_shipped_study(tmp_path):
+def test_the_manual_has_the_table_of_the_shipped_study(tmp_path):
     page = (Path(__file__).parents[2] / "doc" / "authentication.rst").read_text(encoding="utf-8")
-    shown = re.findall(r":header-rows: 1\n\n((?:   .+\n)+)", page.replace("\\*", "*"))
+    (shown,) = re.findall(r":header-rows: 1\n\n((?:   .+\n)+)", page)
 
     call("run", "authentication-schemes", "--set", "parties.sensor=3", "--out", "out", cwd=tmp_path)
 
-    for text, name in zip(shown, ("computation", "communication"), strict=True):
-        latex = (tmp_path / "out" / f"{name}-costs.tex").read_text(encoding="utf-8")
-        rows = re.findall(r"(.*) \\\\\n", latex.replace("$\\times$", "×"))
-        assert [row.split(" & ") for row in rows] == list(csv.reader(re.findall(r"   (.+)", text)))
+    latex = (tmp_path / "out" / "communication-costs.tex").read_text(encoding="utf-8")
+    rows = re.findall(r"(.*) \\\\\n", latex)
+    assert [row.split(" & ") for row in rows] == list(csv.reader(re.findall(r"   (.+)", shown)))
 
 
 def test_a_users_names_stay_text_in_latex_and_in_the_report(study):

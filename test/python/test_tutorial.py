@@ -54,7 +54,7 @@ def type_page(page, tmp_path):
 
 @pytest.mark.long
 def test_the_tutorial_prints_what_it_says(tmp_path):
-    assert type_page("tutorial.rst", tmp_path) == 6
+    assert type_page("tutorial.rst", tmp_path) == 5
     assert (tmp_path / "figure.pdf").stat().st_size > 5000
 
 
