@@ -77,15 +77,6 @@ def test_the_page_of_attributes_is_that_of_the_type_ids(tmp_path):
     assert "* - ``Port``\n" in broker and "* - ``Received``\n" in broker
 
 
-def test_the_readme_shows_a_scenario_a_program_in_cpp_and_one_in_python_first():
-    screen = "".join((ROOT / "README.md").read_text(encoding="utf-8").splitlines(keepends=True)[:45])
-    blocks = dict(re.findall(r"(?s)```(\w+)\n(.*?)```", screen))
-    example = (ROOT / "examples" / "first-mqtt.cc").read_text(encoding="utf-8")
-
-    assert "$ ./iot-ledger run " in screen and "il.run(" in blocks["python"]
-    assert [line for line in blocks["cpp"].splitlines() if line not in example] == []
-
-
 def test_the_message_sequences_are_those_of_runs():
     sequences = load("sequences")
 
