@@ -69,6 +69,12 @@ power_cycles:
     - { type: crash, node: plug1, at: 20s, duration: 1s }
     - { type: crash, node: plug1, at: 24s, duration: 1s }
     - { type: crash, node: plug1, at: 28s, duration: 1s }
+reconnect_race:
+  label: stale
+  correction: devices.camera.parameters.fixed
+  source: https://github.com/blakeblackshear/frigate/pull/24010
+  faults:   # a state is left pending, and the next one comes between CONNACK and SUBACK
+    - { type: stop, node: broker, at: 9.363s, duration: 5s }
 retained_discovery:
   label: unavailable
   correction: devices.sensor.parameters.fixed

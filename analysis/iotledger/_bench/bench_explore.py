@@ -82,8 +82,9 @@ def measure(design: str) -> dict[str, Any]:
         if not explorations[-1].passed:
             raise BenchError(f"the corrected design {design} fails")
 
-    short = _time(lambda: search(EXAMINED_SCHEDULES))
-    schedule_ms = (_time(lambda: search(EXAMINED_SCHEDULES + SCHEDULES)) - short) / SCHEDULES
+    short = time_cpu_ms(lambda: search(EXAMINED_SCHEDULES))
+    long = time_cpu_ms(lambda: search(EXAMINED_SCHEDULES + SCHEDULES))
+    schedule_ms = (long - short) / SCHEDULES
     variants = [
         scenario.copy().set("faults", [fault.to_dict() for fault in schedule])
         for schedule in explorations[-1].schedules[EXAMINED_SCHEDULES:]
@@ -91,7 +92,7 @@ def measure(design: str) -> dict[str, Any]:
     single.run(scenario)  # it loads the libraries
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # such as of a fault after the end of a run
-        run_ms = sum(_time(partial(single.run, variant)) for variant in variants) / SCHEDULES
+        run_ms = sum(time_cpu_ms(partial(single.run, variant)) for variant in variants) / SCHEDULES
     return {
         "design": design,
         "run_ms": run_ms,
@@ -121,7 +122,7 @@ def compare(baseline: Path, design: str) -> dict[str, Any]:
     return {"design": design, "growth": ours / theirs}
 
 
-def _time(work: Callable[[], Any]) -> float:
+def time_cpu_ms(work: Callable[[], Any]) -> float:
     """Return the CPU time [ms] of some work, with that of the processes that it waits for."""
 
     def read() -> float:

@@ -24,16 +24,18 @@ from typing import Any, Callable, Mapping, Sequence
 import yaml
 
 from .._base.places import DRIVER
+from .._explore.default_limit import SCHEDULES
 from .._explore.drawing import add_details
 from .._explore.guide import Guide
 from .._explore.requests import Trial
 from .._explore.runner import Runner, make_job
 from .._explore.schedules import Fault, Schedule
-from .._explore.search import SCHEDULES, explore
+from .._explore.search import explore
 from .._explore.space import Space
 from .._explore.trials import Budget, Strategy, try_schedules
 from .._runs.executors import default_jobs
 from .._runs.scenario import Scenario
+from .bench_explore import time_cpu_ms
 from .bench_goals import BenchError, Goal, in_turn, publish
 
 DESIGNS = DRIVER.parent / "bench" / "explore" / "designs.yaml"
@@ -41,10 +43,11 @@ SEEDS = range(1, 11)
 LEAST_SHARE = 0.9  # of the seeds, which find each bug
 MOST_RATIO = 1 / 3  # of the median number of schedules to the baseline's, for several faults
 METHOD = (
-    f"A cell has the share of {len(SEEDS)} search seeds that find the bug within {SCHEDULES} "
-    "schedules, and the median number of schedules. Uniform faults have a uniformly random number, "
-    "type, node, start and duration. The goals with a baseline are meant for commit d1a68f24; a "
-    f"median above {SCHEDULES} counts as {SCHEDULES} there."
+    f"A cell has the share of {len(SEEDS)} search seeds that find the bug, and the median number "
+    f"of schedules. Only the default search goes beyond {SCHEDULES} schedules; if a bug needs "
+    "that, so does the first search of its correction. Uniform faults have a uniformly random "
+    "number, type, node, start and duration. The goals with a baseline are meant for commit "
+    f"d1a68f24; a median above {SCHEDULES} counts as {SCHEDULES} there."
 )
 
 
@@ -113,14 +116,17 @@ def run(out: Path, repetitions: int, baseline: Path | None, only: Sequence[str])
     out.mkdir(parents=True, exist_ok=True)
     chosen = [designs[name] for name in only or designs]
     rows = in_turn(chosen, partial(_measure, repetitions, baseline))
-    searches = ["guided", "uniform", "baseline"] if baseline else ["guided", "uniform"]
-    head = ["design", "faults", *searches, "failures when corrected"]
+    searches = ["default", "guided", "uniform"]
+    if baseline:
+        searches.append("baseline")
+    head = ["design", "faults", *searches, "failures when corrected", "their CPU time [s]"]
     cells = [
         [
             row["design"],
             str(row["faults"]),
             *(_tell(row[search]) if search in row else "" for search in searches),
-            f"{len(row['corrected_failures'])} in {repetitions * SCHEDULES} schedules",
+            f"{len(row['corrected_failures'])} in {row['corrected_schedules']} schedules",
+            f"{row['corrected_cpu_s']:.0f}",
         ]
         for row in rows
     ]
@@ -153,25 +159,43 @@ def count_schedules(
 
 
 def _measure(repetitions: int, baseline: Path | None, design: Design) -> dict[str, Any]:
+    guided = count_schedules(design, Guide, SEEDS)
+    corrected = []
+
+    def search_corrected() -> None:
+        for seed in range(1, repetitions + 1):
+            schedules = None if seed == 1 and None in guided else SCHEDULES
+            corrected.append(explore(design.load(is_corrected=True), schedules, seed=seed))
+
+    corrected_ms = time_cpu_ms(search_corrected)
     row: dict[str, Any] = {
         "design": design.name,
         "faults": len(design.faults),
-        "guided": count_schedules(design, Guide, SEEDS),
+        "guided": guided,
         "uniform": count_schedules(design, lambda space, base: UniformFaults(space), SEEDS),
         "corrected_failures": [
-            failure.to_dict()
-            for seed in range(1, repetitions + 1)
-            for failure in explore(design.load(is_corrected=True), seed=seed).failures
+            failure.to_dict() for exploration in corrected for failure in exploration.failures
         ],
+        "default": [count or _count_by_default(design, seed) for seed, count in zip(SEEDS, guided)],
+        "corrected_schedules": sum(len(exploration.schedules) for exploration in corrected),
+        "corrected_cpu_s": corrected_ms / 1e3,
     }
     if baseline and len(design.faults) > 1:
         row["baseline"] = [_count_in_release(baseline, design, seed) for seed in SEEDS]
     return row
 
 
+def _count_by_default(design: Design, seed: int) -> int | None:
+    """Do the same as `count_schedules` with the default limit of `explore`."""
+    failures = explore(design.load(), seed=seed).failures
+    numbers = [failure.schedule for failure in failures if failure.label == design.label]
+    return min(numbers, default=None)
+
+
 def _count_in_release(release: Path, design: Design, seed: int) -> int | None:
     """Do the same as `count_schedules` with the command of another release."""
     command = [release / DRIVER.name, "explore", design.file, "--json", "--seed", str(seed)]
+    command += ["--schedules", str(SCHEDULES)]
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         ended = subprocess.run(
             [*map(str, command), "--out", folder], capture_output=True, text=True
@@ -193,11 +217,11 @@ def _median(counts: Sequence[int | None]) -> float:
 
 def _tell(counts: Sequence[int | None]) -> str:
     median = _median(counts)
-    return f"{100 * _share(counts):.0f} %, {f'{median:g}' if median <= SCHEDULES else 'more'}"
+    return f"{100 * _share(counts):.0f} %, {f'{median:g}' if median < math.inf else 'more'}"
 
 
 def _list_goals(rows: Sequence[Mapping[str, Any]]) -> list[Goal]:
-    lowest = min(_share(row["guided"]) for row in rows)
+    lowest = min(_share(row["default"]) for row in rows)
     failures = sum(len(row["corrected_failures"]) for row in rows)
     goals = [
         Goal("lowest share of seeds that find a bug, at least", lowest, LEAST_SHARE, least=True),

@@ -39,7 +39,8 @@ def add_parser(commands: Commands) -> None:
         "--schedules",
         metavar="N",
         type=to_count,
-        help="number of fault schedules to try (default: 200, or no limit with --seconds)",
+        help="number of fault schedules to try (default: 200, and if none fails, more for about a "
+        "minute of CPU time; no limit with --seconds)",
     )
     explore.add_argument(
         "--seconds",

@@ -58,7 +58,7 @@ class Step:
     def enter(self, frame: FrameType, event: str, argument: Any) -> Any:
         """Take note of a call, as `sys.settrace` asks. @return what follows its lines, if any"""
         code = frame.f_code
-        if _is_followed(code.co_filename):
+        if is_followed(code.co_filename):
             self._take_line(frame, event, argument)
             return self._take_line
         if code in TIMER_ARGUMENTS:
@@ -145,6 +145,6 @@ class Probe:
 
 
 @functools.cache
-def _is_followed(file: str) -> bool:
+def is_followed(file: str) -> bool:
     """Return whether a file has the user's code, and not that of a library."""
     return not file.startswith((*LIBRARIES, "<frozen ", "<string>")) and "-packages/" not in file

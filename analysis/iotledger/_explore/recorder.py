@@ -136,8 +136,9 @@ class Recorder:
         for (roles, source, features, _), sample in self._samples.items():
             closed = [Moment(moment.time, moment.gap, moment.nodes) for moment in sample.moments]
             moments.setdefault(Behavior(roles, source, features), []).extend(sorted(closed))
-        timers = self._probe.timers
-        return Recording(moments, timers, frozenset(self._talkers), sorted(self._startups.values()))
+        startups = sorted(self._startups.values())
+        heard = sum(sample.count for sample in self._samples.values())
+        return Recording(moments, self._probe.timers, frozenset(self._talkers), startups, heard)
 
     def _renew_quotas(self) -> None:
         self._probe.quotas = dict.fromkeys(self._followed, self._effort.steps)

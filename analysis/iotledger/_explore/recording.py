@@ -46,6 +46,7 @@ class Recording:
     timers: list[Timer] = field(default_factory=list)  # of the programs
     talkers: frozenset[str] = frozenset()  # the nodes that sent or received a message
     startups: list[float] = field(default_factory=list)  # [s] first connections and subscriptions
+    heard: int = 0  # the number of all moments, also of those that are in no sample
 
 
 def keep_longest(timers: Iterable[Timer]) -> list[Timer]:

@@ -15,6 +15,7 @@ from .schedules import Schedule
 if TYPE_CHECKING:
     from .baseline import Baseline
     from .timeline import Timeline
+    from .work import Work
 
 
 class Method(enum.Enum):
@@ -27,6 +28,7 @@ class Method(enum.Enum):
     RECORD = enum.auto()  # as PLAIN, with a recording
     PLAIN = enum.auto()  # as a scenario that lists the faults
     REPLAY = enum.auto()  # the same from a saved file, with a timeline
+    COUNT = enum.auto()  # as PLAIN, with its work
 
 
 @dataclass(frozen=True)
@@ -89,6 +91,7 @@ class Outcome:
     recording: Recording = field(default_factory=Recording)
     timeline: Timeline | None = None
     warnings: tuple[str, ...] = ()  # of unknown costs
+    work: Work | None = None
 
     def find(self, label: str) -> Violation | None:
         """Return the violation of a kind, if the run has one."""

@@ -173,6 +173,23 @@ class Runner:
                     self._plain[schedule] = next(outcomes)
                 yield self._plain[schedule]
 
+    def estimate_seconds(self, trials: Iterable[Trial]) -> Generator[float, None, None]:
+        """Run schedules again, and yield the work of each, until one does not finish.
+
+        They get a new process, since what a worker has cached depends on the number of workers.
+        """
+        job = replace(self._job, identity=uuid.uuid4().hex)
+        is_forked = self._method is Method.FORK
+        starts_chaincode = self._has_programs and not job.keeps_programs
+        try:
+            for schedule, outcome in trials:
+                work = processes.simulate(Request(job, Method.COUNT, schedule)).work
+                if not work:
+                    return
+                yield work.estimate_seconds(outcome.recording.heard, is_forked, starts_chaincode)
+        finally:
+            processes.POOL.close(job)
+
     def replay(self, file: Path) -> Outcome:
         """Run a saved scenario on this machine, in a new process."""
         return self._simulate_afresh(Method.REPLAY, str(file.absolute()))

@@ -29,6 +29,7 @@ from .._store.mentions import json_text
 from .._wording.verdict import tell_not_simulated
 from . import page
 from .climber import Climber
+from .default_limit import SCHEDULES, DefaultLimit
 from .exploration import Coverage, Exploration, Finding
 from .findings import Findings, rank
 from .guide import Guide
@@ -40,7 +41,6 @@ from .schedules import DIGITS, replace_fault
 from .space import Space
 from .trials import Budget, Strategy, try_schedules
 
-SCHEDULES = 200  # without another limit
 SUMMARY = "explore.json"  # in the output folder
 EXAMINED_SCHEDULES = 20  # whose faults are left out one by one after a pass
 UNFORKED_SCHEDULES = 2  # the last ones, which are run again to check the forks
@@ -101,7 +101,8 @@ class Search:
         steps: Steps | None,
     ) -> Exploration:
         """Search, and write the output folder. The arguments are those of `explore`."""
-        self._budget = Budget(schedules or (None if seconds else SCHEDULES), seconds)
+        self._budget = Budget(schedules, seconds)
+        self._has_default_limit = not schedules and not seconds
         self._show = steps.update if steps else self._show
         with contextlib.ExitStack() as stack:
             if steps:
@@ -164,6 +165,12 @@ class Search:
         notes = list(list_notes(space, self._runner, findings, base))
         if is_interrupted and (findings.list_failures() or findings.get_worst()):
             notes.insert(0, "the search was interrupted, so fewer or simpler faults may be enough")
+        has_ended_early = is_interrupted or findings.list_failures() or findings.list_errors()
+        if self._has_default_limit and len(tried) > SCHEDULES and not has_ended_early:
+            notes.append(
+                f"after {SCHEDULES} schedules, the search went on for an estimated minute of CPU "
+                "time; --schedules or --seconds sets another limit"
+            )
         if options := self._list_not_simulated(tried, saver):
             notes.insert(0, f"The verdict may depend on what is {tell_not_simulated(options)}.")
         if count := saver.count_earlier():
@@ -203,10 +210,18 @@ class Search:
         if self._job.quantity:
             strategy = Climber(space, guide)
         trials = try_schedules(self._runner, strategy, self._seed, self._budget)
+        limit = DefaultLimit(self._runner, findings)
         with contextlib.closing(trials):
             for trial in trials:
                 findings.add(trial)
-                self._show("trying schedules", 0.9 * self._budget.share(len(findings.tried)))
+                count = len(findings.tried)
+                if self._has_default_limit:
+                    limit.update()
+                    if count >= limit.schedules:
+                        break
+                    self._show(limit.describe_progress(), 0.9 * count / limit.schedules)
+                else:
+                    self._show("trying schedules", 0.9 * self._budget.share(count))
         finished = [trial for trial in findings.tried if trial.outcome.digest]
         self._runner.check_forks(finished[-UNFORKED_SCHEDULES:])
 
@@ -295,7 +310,9 @@ def explore(
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its section
             `explore` limits the faults, and its sweep is ignored.
-        schedules: Number of fault schedules to try. Default: 200, or no limit with `seconds`.
+        schedules: Number of fault schedules to try. Default: 200, and if none fails, as many more
+            as take about a minute of CPU time, up to the first failure. That number does not depend
+            on the machine's speed. With `seconds`, the default is no limit.
         seconds: Real time after which no further schedule begins. Shrinking follows.
         seed: Seed of the search. The scenario keeps its own.
         worst: A quantity such as `loss`, to search for the schedule that makes it worst.

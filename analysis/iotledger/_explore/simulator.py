@@ -35,6 +35,7 @@ from .recorder import Recorder
 from .recording import Recording
 from .requests import Job, Method, Outcome, Request, Violation
 from .schedules import TICK, Fault, Schedule
+from .work import Work
 
 RUN = 1  # a schedule belongs to one run number
 CRASHED = "the simulation's process died"
@@ -64,6 +65,7 @@ class Simulator:
             Method.RECORD: self._record,
             Method.PLAIN: self._run_plainly,
             Method.REPLAY: self._replay,
+            Method.COUNT: self._count,
         }
 
         def simulate() -> Outcome | bytes:
@@ -135,6 +137,20 @@ class Simulator:
         session.start(job.pickled)
         outcome = self._finish(job, session)
         return replace(outcome, timeline=timeline.read(self._read(job), job.baseline.slowest))
+
+    def _count(self, request: Request) -> Outcome:
+        job = request.job
+        scenario = _parse(job, request.schedule)
+        work = Work.from_scenario(scenario)
+        session = self._open(job, scenario)
+        session.stage.make_step = work.count_step
+        session.start(job.pickled)
+        with work.counting_python():
+            session.advance()
+            work.events = session.finish()["events"]
+            outcome = self._judge(job, session, None)
+        work.count_results(self._folder)
+        return replace(outcome, work=work)
 
     def _fork(self, request: Request) -> Outcome | bytes:
         assert request.job.baseline

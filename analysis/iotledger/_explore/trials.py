@@ -61,7 +61,7 @@ def try_schedules(
 ) -> Generator[Trial, None, None]:
     """Yield the trials of a search in their order, until the budget is used.
 
-    Of their recordings they keep only the timers, since the moments take much memory.
+    Of their recordings they keep only the timers and the count, since moments take much memory.
     """
     running: deque[Schedule] = deque()
     unlearned: deque[Trial] = deque()
@@ -83,5 +83,5 @@ def try_schedules(
         for outcome in outcomes:
             schedule = running.popleft()
             unlearned.append(Trial(schedule, outcome))
-            timers = Recording(timers=outcome.recording.timers)
-            yield Trial(schedule, replace(outcome, recording=timers))
+            kept = Recording(timers=outcome.recording.timers, heard=outcome.recording.heard)
+            yield Trial(schedule, replace(outcome, recording=kept))
