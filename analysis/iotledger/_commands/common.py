@@ -14,6 +14,7 @@ import sys
 from typing import Any, Callable, Sequence
 
 from .._base import machine
+from .._base.capture import Capture
 from .._base.formats import JSON_FORMAT
 from . import caliper_options
 from .errors import FAILED, BadInput, one_line
@@ -170,6 +171,7 @@ class Printer:
         self._prints_all = prints_all
         self._prints_rounds = prints_rounds
         self.answer: Any = None
+        self.text = ""  # all that it has printed
         self.has_failed = False  # whether a point does not meet the scenario's requirement
 
     def __call__(self, tables: Any, summary: Any, scenario: Any) -> None:
@@ -177,10 +179,13 @@ class Printer:
 
         self.answer = answer.of(tables, summary, scenario)
         self.has_failed = not all(self.answer.passed.values())
+        with contextlib.redirect_stdout(Capture()) as captured:
+            self._print(tables, summary)
+        self.text = captured.getvalue()
         # If standard output is closed or full, the results must still be written. The next output
         # fails again.
-        with contextlib.suppress(OSError, SystemExit):  # Rich exits at a broken pipe
-            self._print(tables, summary)
+        with contextlib.suppress(OSError):
+            print(self.text, end="", flush=True)  # now, not after the report and the plots
 
     def _print(self, tables: Any, summary: Any) -> None:
         from .._subjects import chaincode_times
@@ -198,7 +203,6 @@ class Printer:
 
             print()
             Rounds().print_summary(tables, summary)
-        sys.stdout.flush()  # now, not after the report and the plots
 
 
 def with_json(

@@ -9,10 +9,12 @@ import argparse
 import itertools
 import sys
 import time
+from dataclasses import asdict, dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any
 
+from .._base.capture import describe_style
 from . import caliper_options
 from .arguments import Commands, add_pcap, add_scenario, add_sweep, to_count, to_executor, to_path
 from .common import (
@@ -42,6 +44,16 @@ from .errors import (
 )
 
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
+
+
+@dataclass(frozen=True)
+class Output:
+    """All that the command takes from the evaluation of a result."""
+
+    text: str  # the answer and its tables
+    fields: dict[str, Any]  # of the answer, with --json
+    complaints: list[str]  # the last lines on standard error
+    exit_code: int
 
 
 def add_parser(commands: Commands) -> None:
@@ -134,6 +146,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._runs import block_export, executors, precision, run_warnings, speedups, sweeps
     from .._runs.adviser import Adviser, apply_default
     from .._runs.fork_server import SERVERS
+    from .._runs.output_cache import OutputCache
     from .._store import folders, manifest
     from .consent import confirm
 
@@ -176,6 +189,11 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         scenario, plan, is_wanted, options.jobs, options.executor, progress.for_stream, _announce
     )
 
+    given = {name: value for name, value in vars(options).items() if name != "command"}
+    cache = OutputCache(
+        plan, (given, is_wanted, describe_style()), is_enabled=not (is_wanted or options.executor)
+    )
+
     def answer(*merged: Any) -> None:
         adviser(*merged)
         printer(*merged)
@@ -186,17 +204,24 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             advise=lambda: speedups.advise(scenario, plan.points, traces),
         )
         edited = plan.inputs.edited_programs(out)
-        with SERVERS.kept():
-            tables = precision.execute(
-                scenario,
-                plan,
-                planner,
-                options.jobs,
-                options.executor,
-                shown,
-                options.replace,
-                answer,
-            )
+        if cached := cache.load():
+            output = Output(**cached)
+            print(output.text, end="", flush=True)
+        else:
+            with SERVERS.kept():
+                tables = precision.execute(
+                    scenario,
+                    plan,
+                    planner,
+                    options.jobs,
+                    options.executor,
+                    shown,
+                    options.replace,
+                    answer,
+                )
+            output = _collect_output(printer, tables, options.json)
+            if not adviser.interruption:
+                cache.store(asdict(output))
         for path in edited:
             print(
                 f"note: {path} had changed, so its earlier runs were replaced; another --out keeps "
@@ -231,7 +256,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     if options.json:
         fields.update(
-            printer.answer.to_dict(),
+            output.fields,
             scenario=scenario.name,
             results=str(out),
             report=str(out / "report.html"),
@@ -244,11 +269,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             file=sys.stderr,
         )
         return FAILED
-    if _tell_broken(tables):
-        return FAILED
-    if printer.has_failed:
-        return FAILED if printer.answer.failed else UNDECIDED
-    return DONE
+    sys.stdout.flush()  # the table comes first
+    for line in output.complaints:
+        print(line, file=sys.stderr)
+    return output.exit_code
 
 
 def _announce(keys: str) -> None:
@@ -281,16 +305,16 @@ def _keep_source(source: Path | None, plan: Any) -> None:
         )
 
 
-def _tell_broken(tables: Any) -> int:
-    """Names the points at which nothing worked. @return the exit code"""
+def _collect_output(printer: Printer, tables: Any, has_json: bool) -> Output:
     from .._runs import run_warnings
     from .._subjects import failures
 
-    sys.stdout.flush()  # the table comes first
+    fields = printer.answer.to_dict() if has_json else {}
     broken = failures.find(tables)
     if len(broken) == len(tables.points):  # the answer begins with the reason
-        print("failed: no operation succeeded", file=sys.stderr)
-        return FAILED
-    for line in run_warnings.of_broken_points(tables, broken):
-        print(f"warning: {line}", file=sys.stderr)
-    return DONE
+        return Output(printer.text, fields, ["failed: no operation succeeded"], FAILED)
+    complaints = [f"warning: {line}" for line in run_warnings.of_broken_points(tables, broken)]
+    exit_code = DONE
+    if printer.has_failed:
+        exit_code = FAILED if printer.answer.failed else UNDECIDED
+    return Output(printer.text, fields, complaints, exit_code)

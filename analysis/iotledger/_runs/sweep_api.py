@@ -19,6 +19,7 @@ from .._subjects import failures
 from . import run_warnings, speedups
 from .adviser import Adviser
 from .fork_server import SERVERS
+from .output_cache import OutputCache
 from .precision import execute
 from .scenario import Scenario, ScenarioLike
 from .sweeps import make_plan
@@ -114,22 +115,27 @@ def sweep(
     advise = partial(speedups.advise, scenario.core, plan.points, traces)
     shown = for_caller if progress else None
     adviser = Adviser(scenario.core, plan, advice, jobs, executor, shown, objects=scenario.objects)
-    with SERVERS.kept():
-        tables = execute(
-            scenario.core,
-            plan,
-            planner,
-            jobs,
-            executor,
-            lambda: for_caller(advise) if progress else speedups.WarnIfSlow(advise),
-            replace,
-            adviser,
-        )
-    if adviser.interruption:
-        raise adviser.interruption
+    cache = OutputCache(plan, (jobs, replace), is_enabled=not (temporary or advice or executor))
+    complaints = cache.load()
+    if complaints is None:
+        with SERVERS.kept():
+            tables = execute(
+                scenario.core,
+                plan,
+                planner,
+                jobs,
+                executor,
+                lambda: for_caller(advise) if progress else speedups.WarnIfSlow(advise),
+                replace,
+                adviser,
+            )
+        if adviser.interruption:
+            raise adviser.interruption
+        broken = failures.find_with_errors(tables) if len(plan.points) > 1 else {}
+        complaints = run_warnings.of_broken_points(tables, broken)
+        cache.store(complaints)
     warn_caller(run_warnings.of_result(folder, scenario.warnings, traces.pcap))
-    if len(plan.points) > 1:
-        warn_caller(run_warnings.of_broken_points(tables, failures.find_with_errors(tables)))
+    warn_caller(complaints)
     result = Result(folder)
     result.temporary_folder = temporary
     return result
