@@ -93,3 +93,15 @@ def test_outcomes_stay_categorical_if_each_piece_has_others(tmp_path, monkeypatc
 
     assert (found.dtype, list(found)) == ("category", outcomes)
     assert result.telemetry["outcome"].dtype != "category"
+
+
+@pytest.mark.parametrize("keys", [["run"], ["run", "value"], ["value", "run"], ["group", "value"]])
+@pytest.mark.parametrize("order", [[], ["run"], ["run", "value"]])
+def test_rows_are_labeled_in_order_of_first_appearance(keys, order):
+    every = table(100, is_mixed=True).round(1).sort_values(order)
+    for rows in (every, every.dropna(), every[:1], every[:0]):
+        numbers = {}
+        cells = rows[keys].fillna(-1).itertuples(index=False)
+        expected = [numbers.setdefault(row, len(numbers)) for row in cells]
+
+        assert frames.label_rows(*(rows[key] for key in keys)).tolist() == expected

@@ -3,11 +3,14 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """No condition passes on nothing, and each group of subscribers has its own loss and latency."""
 
+from unittest import mock
+
 import pytest
 
 import iotledger as il
-from iotledger._evaluation import conditions
+from iotledger._evaluation import batches, conditions
 from iotledger._judging import gate
+from iotledger._subjects import subscribers
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
@@ -324,3 +327,34 @@ def test_the_broker_is_no_destination_if_the_subscribing_program_never_starts():
     assert not any(
         check(result, condition).passed for condition in [*ON_NOTHING, "sensor loss = 0"]
     )
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("bound, passes, per_group", [("10s", True, 0), ("50ms", False, 1)])
+def test_a_group_gets_an_interval_only_if_the_verdict_needs_it(bound, passes, per_group):
+    """A pass is unreliable if any group leaves a doubt, and a failure only if all do."""
+
+    def count_calls(groups):
+        topics = [f"line{number}" for number in range(groups)]
+        result = il.run(
+            {
+                "require": f"loss < 1% and p95 latency < {bound}",
+                "network.fidelity": "message",
+                "network.links": [{"nodes": "subscriber2", "delay": "100ms"}],
+                "traffic.duration": "10s",
+                "traffic.publishers": [{"count": 1, "topic": topic} for topic in topics],
+                "traffic.subscribers": [{"topics": [topic]} for topic in topics],
+            }
+        )
+        with (
+            mock.patch.object(batches, "with_trials", wraps=batches.with_trials) as intervals,
+            mock.patch.object(subscribers, "_find_groups", wraps=subscribers._find_groups) as finds,
+        ):
+            latency = result.answer.checks[1][1]
+        slow = result.telemetry.query("receiver == 'subscriber2'")["latency_s"]
+        assert (latency.passed, latency.value) == (passes, pytest.approx(slow.quantile(0.95)))
+        return intervals.call_count, finds.call_count
+
+    intervals, finds = count_calls(25)
+
+    assert count_calls(30) == (intervals + 5 * per_group, finds)

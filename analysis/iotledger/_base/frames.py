@@ -66,10 +66,7 @@ def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
     """Return the row positions of each combination of values, in order of first appearance."""
     starts, lengths = _stretches(columns)
     heads = [_array(column)[starts] for column in columns]
-    labels = np.zeros(len(starts), dtype=np.intp)  # of each stretch, the same for the same values
-    for head in heads:
-        codes, values = pd.factorize(head)
-        labels = pd.factorize(labels * len(values) + codes)[0]
+    labels = _label_stretches(heads)
     firsts = np.unique(labels, return_index=True)[1]
     keys = zip(*(np.asarray(head[firsts]).tolist() for head in heads))
     if len(firsts) == len(starts):
@@ -79,6 +76,12 @@ def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
     order = np.argsort(row_labels, kind="stable")
     ends = np.cumsum(np.bincount(row_labels))
     return dict(zip(keys, np.split(order, ends[:-1])))
+
+
+def label_rows(*columns: Column) -> NDArray[np.intp]:
+    """Return the number of each row's combination of values, in order of first appearance."""
+    starts, lengths = _stretches(columns)
+    return np.repeat(_label_stretches([_array(column)[starts] for column in columns]), lengths)
 
 
 def groups(rows: pd.DataFrame, *keys: str) -> Iterator[tuple[Key, pd.DataFrame]]:
@@ -103,14 +106,35 @@ def condensed(keys: Mapping[str, Column], **reduced: tuple[Any, Column]) -> pd.D
     return pd.DataFrame(columns)
 
 
+def _label_stretches(heads: Sequence[Any]) -> NDArray[np.intp]:
+    """Return what `label_rows` does, for the first row of each stretch."""
+    if len(heads[0]) < 2 or _are_ascending(heads):  # then all differ, and need no hash table
+        return np.arange(len(heads[0]))
+    labels: NDArray[np.intp] = np.zeros(len(heads[0]), dtype=np.intp)
+    for head in heads:
+        codes, values = pd.factorize(head)
+        labels = pd.factorize(labels * (len(values) + 1) + codes)[0]  # NaN has the code -1
+    return labels
+
+
+def _are_ascending(columns: Sequence[Any]) -> bool:
+    """Return whether columns have numbers, and each row sorts strictly after the one before."""
+    if any(column.dtype.kind not in "if" for column in columns):
+        return False
+    is_after = np.zeros(len(columns[0]) - 1, dtype=bool)
+    for column in reversed(columns):
+        is_after = (column[1:] > column[:-1]) | ((column[1:] == column[:-1]) & is_after)
+    return bool(is_after.all())
+
+
 def _stretches(columns: Sequence[Column]) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
     """Return the start and the length of each stretch."""
-    is_start = np.zeros(len(columns[0]), dtype=bool)
-    is_start[:1] = True
+    is_edge = np.ones(len(columns[0]) + 1, dtype=bool)
+    is_edge[1:-1] = False
     for values in map(_array, columns):
-        is_start[1:] |= values[1:] != values[:-1]
-    starts = np.flatnonzero(is_start)
-    return starts, np.diff(starts, append=len(is_start))
+        is_edge[1:-1] |= values[1:] != values[:-1]
+    edges = np.flatnonzero(is_edge)
+    return edges[:-1], edges[1:] - edges[:-1]
 
 
 def _array(column: Column) -> Any:

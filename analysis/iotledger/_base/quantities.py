@@ -167,7 +167,7 @@ def describe(values: np.ndarray, runs: np.ndarray, weights: np.ndarray | None = 
             mean = sum_of(values * weights) / sum_of(weights)
             ci95 = pooled_half_width(list(zip(map(sum_of, by_run(weights, runs).values()),
                                               map(sum_of, by_run(values * weights, runs).values()))))
-        elif len(of_runs := by_run(values, runs).values()) > 1:
-            ci95 = pooled_half_width([(len(own), sum_of(own)) for own in of_runs])
+        elif (runs != runs[0]).any():
+            ci95 = pooled_half_width([(len(own), sum_of(own)) for own in by_run(values, runs).values()])
     return {"count": count, "mean": mean, "stddev": stddev, "min": float(values.min()), **percentiles(values),
             "max": greatest, "ci95": ci95}

@@ -9,7 +9,7 @@ import math
 import re
 from collections import Counter
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any, Mapping, Sequence
 
 import pandas as pd
@@ -193,17 +193,14 @@ class Reader:
 
     def _figures(self, metrics: Sequence[Metric]) -> list[Figure]:
         """Return the figures of some metrics, and of the minor one that is worse than them all."""
-        main, minor = (
-            [self._figure(metric) for metric in metrics if metric.is_minor is is_minor]
-            for is_minor in (False, True)
-        )
-        for point in self._tables.runs if minor else ():
-            worst = max((*main, *minor), key=lambda figure: _badness(figure, point))
-            if not any(worst is figure for figure in main) and _badness(worst, point) > max(
-                (_badness(figure, point) + 1e-12 for figure in main), default=-math.inf
-            ):
-                main.append(worst)
-        return main
+        shown = [metric for metric in metrics if not metric.is_minor]
+        minor = [metric for metric in metrics if metric.is_minor]
+        for point, runs in self._tables.runs.items() if minor else ():
+            badness = partial(_badness, point=point, runs=runs)
+            worst = max(minor, key=badness)
+            if badness(worst) > max(map(badness, shown), default=-math.inf) + 1e-12:
+                shown.append(worst)
+        return [self._figure(metric) for metric in shown]
 
     def _figure(self, metric: Metric) -> Figure:
         evaluated = {point: metric.evaluate(point, None) for point in self._tables.runs}
@@ -347,11 +344,12 @@ class Reader:
         )
 
 
-def _badness(figure: Figure, point: int) -> float:
-    """Return a figure's value at a point, with the sign that makes worse values greater."""
-    if point not in figure.values:
+def _badness(metric: Metric, point: int, runs: Sequence[int]) -> float:
+    """Return a metric's value at a point, with the sign that makes worse values greater."""
+    number = metric.glance(point, runs).number
+    if not math.isfinite(number):
         return -math.inf
-    return -figure.values[point] if figure.better == HIGHER else figure.values[point]
+    return -number if metric.better == HIGHER else number
 
 
 def _largest(label: str, unit: str, parts: Mapping[int, Mapping[str, float]]) -> Figure:

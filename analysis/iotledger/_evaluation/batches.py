@@ -10,14 +10,13 @@ which more repetitions would not.
 from __future__ import annotations
 
 import math
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import Sequence
 
 import numpy as np
-import pandas as pd
 from numpy.typing import NDArray
 
-from .._base.frames import places
+from .._base.frames import label_rows, places
 from .._base.quantities import by_run
 from .._subjects import flows, periods, trials
 from .._subjects.flows import Flow, Operations
@@ -50,7 +49,7 @@ def of_series(
     parts = of_runs if len(of_runs) > 1 else np.array_split(series, BATCHES)
     spread = _spread(value, statistic, parts)
     if share := share_of(statistic):  # parts that all lack the tail would agree
-        spread = replace(spread, ranks=Ranks(np.sort(series), share))
+        spread = replace(spread, ranks=Ranks(series, share))
     value = replace(value, spread=spread)
     if not is_steady or statistic in ("min", "max"):
         return value
@@ -77,9 +76,9 @@ def of_operations(
     if not len(series):
         return value
     tables, flow, point = place
-    order = np.lexsort((operations.begins, operations.runs))
-    series, begins, runs = series[order], operations.begins[order], operations.runs[order]
+    series, runs = series[operations.order], operations.runs[operations.order]
     if whole_cycles := _time_whole_cycles(tables, flow._replace(to=""), point):
+        begins = operations.begins[operations.order]
         is_in_whole_cycle = begins < begins.min() + whole_cycles
         value = _reaching_part(value, statistic, series, series[is_in_whole_cycle], PART_OF_CYCLE)
     return of_series(value, statistic, series, runs, has_steady_load(*place))
@@ -107,17 +106,15 @@ def with_trials(
     @param statistic that of a time, or SHARE if the numbers are 0 or 1
     @param rows the position of each number in the flow's table
     """
-    tables, flow, point = place
-    of_table = trials.of_table(tables, flow.activity)
-    labels, distinct = pd.factorize(of_table.trials[rows])
-    if len(distinct) == len(rows):
+    is_whole_flow = np.array_equal(rows, flows.operations(*place).positions)
+    found = _find_trials_of_flow(*place) if is_whole_flow else _find_trials(*place, rows)
+    if not found:
         return value
-    cycles = of_table.cycles[rows]
-    clusters = Clusters(labels, int(np.count_nonzero(np.bincount(labels[~np.isnan(cycles)]))))
+    clusters = found.clusters
     bounds: Bounds | None = None
     if statistic == SHARE:
         statistic = "mean"
-        bounds = ShareBounds(clusters, clusters.count_hits(labels[series > 0]))
+        bounds = ShareBounds(clusters, clusters.count_hits(clusters.labels[series > 0]))
     elif share := share_of(statistic):
         bounds = PercentileBounds(clusters, series, share)
         if not math.isnan(value.ci95):  # the percentiles of the runs may all lack the tail
@@ -129,16 +126,39 @@ def with_trials(
         seconds = sum(flows.period_of(*place, int(run)).length for run in runs)
         rate = flows.count_messages(*place) / seconds if seconds else math.inf
         bounds = MeanBounds(clusters, value.number, rate)
-        if len(distinct) == 1:  # which shows no variance
+        if len(clusters.sizes) == 1:  # which shows no variance
             one_phase = Caveat(PHASES, 0.0, math.inf, is_of_sampling=True)
             value = replace(value, caveats=[*value.caveats, one_phase])
-    if clusters.phases and len(tables.runs[point]) == 1:
+    if found.by_phase is not None:
         # Every cycle repeats the first, so these batches are parts of the cycle.
-        begins = tables.rows(flow.activity)[flow.activity.begin].to_numpy(dtype=float)[rows]
-        by_phase = series[np.argsort(begins % np.nanmax(cycles), kind="stable")]
-        parts = np.array_split(by_phase, min(BATCHES, len(distinct)))
+        parts = np.array_split(series[found.by_phase], min(BATCHES, len(clusters.sizes)))
         value = replace(value, phases=_spread(value, statistic, parts))
     return replace(value, bounds=bounds)
+
+
+@dataclass(frozen=True)
+class _Trials:
+    clusters: Clusters
+    by_phase: NDArray[np.intp] | None  # the order of the rows in a single run of periodic senders
+
+
+def _find_trials(tables: Tables, flow: Flow, point: int, rows: NDArray[np.intp]) -> _Trials | None:
+    """Return the trials of some rows of a flow's table; None if each row is one."""
+    of_table = trials.of_table(tables, flow.activity)
+    labels = label_rows(of_table.trials[rows])
+    if labels.max(initial=-1) + 1 == len(rows):
+        return None
+    cycles = of_table.cycles[rows]
+    clusters = Clusters(labels, int(np.count_nonzero(np.bincount(labels[~np.isnan(cycles)]))))
+    if not clusters.phases or len(tables.runs[point]) > 1:
+        return _Trials(clusters, None)
+    begins = tables.rows(flow.activity)[flow.activity.begin].to_numpy(dtype=float)[rows]
+    return _Trials(clusters, np.argsort(begins % np.nanmax(cycles), kind="stable"))
+
+
+@once
+def _find_trials_of_flow(tables: Tables, flow: Flow, point: int) -> _Trials | None:
+    return _find_trials(tables, flow, point, flows.operations(tables, flow, point).positions)
 
 
 def of_throughput(value: Value, is_steady: bool, place: tuple[Tables, Flow, int]) -> Value:

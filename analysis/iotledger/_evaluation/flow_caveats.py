@@ -26,10 +26,15 @@ SHORTEST_SAMPLE = 0.1  # [s] in which a peak is looked for. Our choice.
 
 def of_latency(tables: Tables, flow: Flow, point: int, number: float) -> Iterator[Caveat]:
     """Yield the caveats of a latency, the most specific first."""
-    duration, _ = periods.load_of(tables, point, flow.activity.senders(tables, flow.group))
-    if (flows.senders(tables, flow, point)["cycle_s"] > duration).any():
+    if _is_shorter_than_cycle(tables, point, flow.activity.senders(tables, flow.group)):
         yield Caveat("the run is shorter than one cycle of the traffic", number)
     yield from of_overload(tables, flow, point, number, math.inf)
+
+
+@once
+def _is_shorter_than_cycle(tables: Tables, point: int, roles: tuple[str, ...]) -> bool:
+    duration, _ = periods.load_of(tables, point, roles)
+    return bool((periods.senders(tables, point, roles)["cycle_s"] > duration).any())
 
 
 def of_overload(

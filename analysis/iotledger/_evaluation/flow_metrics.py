@@ -206,8 +206,7 @@ class FlowMetrics:
     ) -> Value:
         operations = self._operations(flow, point, run, STEADY in variants)
         is_overall = OVERALL in variants
-        counts_all = is_overall or operations.is_good.all()
-        counted = operations if counts_all else operations[operations.is_good]
+        counted = operations if is_overall else operations.where(operations.is_good)
         if is_overall or STEADY in variants:
             value = _evaluate(counted.latencies, counted.runs, statistic)
             if statistic == "max" and flow.activity.name in self._tables.shares:
@@ -250,7 +249,7 @@ class FlowMetrics:
     def _loss(self, flow: Flow, row: str, is_steady: bool, point: int, run: int | None) -> Value:
         """@param row of the summary: the flow's loss in the message balance, or its success rate"""
         operations = self._operations(flow, point, run, is_steady)
-        ended = operations[~operations.is_pending] if operations.is_pending.any() else operations
+        ended = operations.where(~operations.is_pending)
         if is_steady:
             value = _evaluate((~ended.is_good).astype(float), ended.runs, "mean")
         else:

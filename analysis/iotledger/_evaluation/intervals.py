@@ -11,6 +11,7 @@ from __future__ import annotations
 import bisect
 import math
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Iterator, Sequence
 
 import numpy as np
@@ -42,8 +43,13 @@ class Interval:
 class Ranks:
     """The values of a percentile, whose ranks would bound it if they were independent."""
 
-    ordered: NDArray[np.float64]
+    values: NDArray[np.float64]
     share: float  # of the values that are below it
+
+    @cached_property
+    def ordered(self) -> NDArray[np.float64]:
+        """The values in ascending order."""
+        return np.sort(self.values)
 
     def interval(self, confidence: float) -> Interval:
         """Return the exact interval: the number of values below the true percentile is binomial."""

@@ -16,7 +16,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from .._base.frames import places
+from .._base.frames import condensed, places
 from .._base.quantities import ROUNDING, half_width
 from .._subjects import flows, load, periods
 from .._subjects.flows import Flow, Operations
@@ -61,6 +61,7 @@ def is_busy(tables: Tables, point: int) -> bool:
     return any(use.busy >= load.FULL and use.kind != "throttle" for use in uses)
 
 
+@once
 def is_disturbed(tables: Tables, point: int) -> bool:
     """Return whether faults may explain a queue, because no resource is saturated."""
     return bool((tables.faults["point"] == point).any()) and not is_busy(tables, point)
@@ -72,15 +73,15 @@ def _divide(tables: Tables, flow: Flow, point: int) -> list[Batches]:
     if flow.is_sequential(tables, point):
         return []
     every = flows.operations(tables, flow, point)
+    every = every[every.order]
     found = []
     for (run,), in_run in places(every.runs).items():
         operations = every[in_run]
-        operations = operations[np.argsort(operations.begins, kind="stable")]
         period = flows.period_of(tables, flow, point, run)
         stretches = _avoid_faults(tables, point, run, operations, period.warm, period.last)
         begin, end = max(stretches, key=lambda stretch: stretch[1] - stretch[0])
         if end - begin > (period.last - period.warm) / BATCHES:
-            operations = operations[operations.begins <= end]
+            operations = operations.where(operations.begins <= end)
             found.append(Batches(run, operations, np.linspace(begin, end, BATCHES + 1)))
     return found
 
@@ -232,8 +233,10 @@ def find_excess_demand(tables: Tables, flow: Flow, point: int) -> QueueGrowth | 
         return None
     least = (1 + Z_995 / math.sqrt(arrivals * len(parts))) * duration * len(parts)  # [s]
     operations = flows.operations(tables, flow, point)
-    successes = operations[operations.is_good]
-    spans = pd.DataFrame({"run": successes.runs, "begin": successes.begins, "end": successes.ends})
+    successes = operations.where(operations.is_good)
+    spans = condensed(
+        {"run": successes.runs}, begin=(np.fmin, successes.begins), end=(np.fmax, successes.ends)
+    )
     spans = spans.groupby("run").agg({"begin": "min", "end": "max"})
     if (spans["end"] - spans["begin"]).sum() <= least:
         return None
@@ -346,11 +349,13 @@ def find_saturated(tables: Tables, flow: Flow, point: int) -> load.Use | None:
     That matters only if the flow's senders do not slow down for it. With n random arrivals, the
     load of a run has a standard deviation of 1 / √n.
     """
+    uses = load.of_points(tables).get(point, [])
+    if not is_busy(tables, point):
+        return None
     patterns = flows.patterns(tables, flow, point)
     count = flows.count_messages(tables, flow, point)
     if not count or not patterns & flows.OPEN_PATTERNS:
         return None
     lowest = load.FULL if flows.RANDOM in patterns else SATURATED
     least = max(1 - Z_995 / math.sqrt(count / len(tables.runs[point])), lowest)
-    uses = load.of_points(tables).get(point, [])
     return next((use for use in uses if use.busy >= least and use.kind != "throttle"), None)

@@ -46,14 +46,15 @@ class Losses:
 def losses_of(tables: Tables, group: str) -> Losses:
     """Return the losses of a group of the message balance."""
     counts = balance.count_by_subscriber(tables, group)
-    return Losses(counts[COLUMNS].to_numpy(dtype=np.int64), Subscribers(tables, counts))
+    return Losses(counts[COLUMNS].to_numpy(dtype=np.int64), Subscribers.from_rows(tables, counts))
 
 
 @once
 def losses_by_entry(tables: Tables, is_steady: bool) -> dict[str, Losses]:
     """Return the losses of each entry of `traffic.publishers`, if there are several."""
     counts = telemetry.count_by_entry(tables, is_steady)
-    numbers, subscribers = counts[COLUMNS].to_numpy(dtype=np.int64), Subscribers(tables, counts)
+    numbers = counts[COLUMNS].to_numpy(dtype=np.int64)
+    subscribers = Subscribers.from_rows(tables, counts)
     return {
         str(entry): Losses(numbers[positions], subscribers.take(positions))
         for entry, positions in counts.groupby("entry").indices.items()
@@ -107,7 +108,8 @@ def _measure_all_rows(
     found: dict[tuple[int, str], whole.Moments] = {}
     for piece in tables.all_rows(flow.activity):
         rows = flows.select(tables, flow, piece)
-        subscribers = Subscribers(tables, rows, flow.activity.subscriber)
+        subscribers = Subscribers.from_rows(tables, rows, flow.activity.subscriber)
         for name in names:
-            whole.measure(found, of_ends(rows[subscribers.select(name)], name, flow.activity.ratio))
+            received = rows.iloc[subscribers.select(name)]
+            whole.measure(found, of_ends(received, name, flow.activity.ratio))
     return found

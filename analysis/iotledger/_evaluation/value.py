@@ -208,3 +208,10 @@ class Metric:
     is_sequential: bool = False  # whether its operations run one after another
     to: str = ""  # the subscribers to which its operations are limited, if any
     is_end_to_end: bool = False  # as `Activity` has it
+
+    def glance(self, point: int, runs: Sequence[int]) -> Value:
+        """Return the value of all runs of a point, but perhaps without intervals and caveats.
+
+        These take most of the time, and few of the many minor metrics need them.
+        """
+        return self.evaluate(point, runs[0] if self.is_minor and len(runs) == 1 else None)

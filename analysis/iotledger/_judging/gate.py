@@ -168,7 +168,7 @@ def _check_point(
     clause: Clause, metrics: Sequence[Metric], limited: Limited, point: int, runs: Sequence[int]
 ) -> Check:
     """Return the check of the worst metric in the worst run."""
-    pooled = [(metric, metric.evaluate(point, None)) for metric in metrics]
+    pooled = [(metric, metric.glance(point, runs)) for metric in metrics]
     checks = []
     for run in runs:
         values = pooled
@@ -189,14 +189,18 @@ def _check_point(
     checks.sort(key=_badness, reverse=True)
     worst = checks[0]._replace(decisive=max(checks, key=judged_badness))
     pooled.sort(key=lambda entry: entry[0].label != worst.label)
-    doubts = [tell_doubt(clause, value, worst.passed) for _, value in pooled if value.count]
+    doubts = (  # each needs confidence intervals, and the first few often decide
+        tell_doubt(clause, metric.evaluate(point, None), worst.passed)
+        for metric, value in pooled
+        if value.count
+    )
     if worst.passed:  # any flow may be the one that a longer run would fail
         return worst._replace(flow="", caveat=next(filter(None, doubts), ""))
     fails_by_left_out = any(
         check_value(clause, metric, value, 0, limited).fails_by_left_out for metric, value in pooled
     )
-    if doubts and all(doubts) and not fails_by_left_out:
-        worst = worst._replace(caveat=doubts[0])
+    if not fails_by_left_out and (first := next(doubts, "")) and all(doubts):
+        worst = worst._replace(caveat=first)
     return worst if len(metrics) > 1 else worst._replace(flow="")
 
 

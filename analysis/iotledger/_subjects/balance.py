@@ -243,9 +243,10 @@ def _table(tables: Tables) -> Table:
     cells = []
     for (point, group), of_group in tables.balance.groupby(["point", "group"]):
         wanted = of_group[of_group["subscriber"] != ""]
-        subscribers = Subscribers(tables, wanted)
+        subscribers = Subscribers.from_rows(tables, wanted)
         parts = {
-            f"{group} to {name}": wanted[subscribers.select(name)] for name in subscribers.find("")
+            f"{group} to {name}": wanted.iloc[subscribers.select(name)]
+            for name in subscribers.find("")
         }
         for name, rows in {group: of_group, **parts}.items():
             counts = rows.groupby("outcome")["count"].sum()

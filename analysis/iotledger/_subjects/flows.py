@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass, fields
+from functools import cached_property
 from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from .._base.frames import places
+from .._base.frames import label_rows, places
 from .._base.quantities import Quantity
 from .._store.measures import is_pending
 from . import periods, trials
@@ -95,6 +96,16 @@ class Operations:
     def has_failed(self) -> NDArray[np.bool_]:
         """Which have ended without success."""
         return ~self.is_good & ~self.is_pending
+
+    @cached_property
+    def order(self) -> NDArray[np.intp]:
+        """The indices that sort them by run, and then by begin."""
+        order: NDArray[np.intp] = np.lexsort((self.begins, self.runs))
+        return order
+
+    def where(self, is_wanted: NDArray[np.bool_]) -> Operations:
+        """Return some of them, without a copy if all are wanted."""
+        return self if is_wanted.all() else self[is_wanted]
 
     def __len__(self) -> int:
         return len(self.runs)
@@ -184,7 +195,8 @@ def _stops(tables: Tables, activity: Activity) -> dict[tuple[int, int], float]:
 @once
 def _subscribers(tables: Tables, flow: Flow, point: int) -> Subscribers:
     positions = _positions(tables, flow.activity).get((point, flow.group), slice(0))
-    return Subscribers(tables, tables.rows(flow.activity).iloc[positions], flow.activity.subscriber)
+    rows = tables.rows(flow.activity).iloc[positions]
+    return Subscribers.from_rows(tables, rows, flow.activity.subscriber)
 
 
 def find_subscribers(tables: Tables, flow: Flow, name: str) -> set[str]:
@@ -198,7 +210,8 @@ def select(tables: Tables, flow: Flow, rows: pd.DataFrame) -> pd.DataFrame:
     if flow.activity.group:
         rows = rows[rows[flow.activity.group] == flow.group]
     if flow.to:
-        rows = rows[Subscribers(tables, rows, flow.activity.subscriber).select(flow.to)]
+        subscribers = Subscribers.from_rows(tables, rows, flow.activity.subscriber)
+        rows = rows.iloc[subscribers.select(flow.to)]
     return rows
 
 
@@ -239,7 +252,7 @@ def offered_rates(tables: Tables, flow: Flow, point: int) -> dict[int, float]:
         return {}
     whole = flow._replace(to="")
     every = operations(tables, whole, point)
-    runs = np.unique(every.runs).tolist()
+    runs = sorted(run for (run,) in places(every.runs))
     rates = {run: period_of(tables, flow, point, run).offered for run in runs}
     if control := round_of(tables, flow, point).get("rateControl"):
         rows = tables.caliper
@@ -273,7 +286,7 @@ def count_messages(tables: Tables, flow: Flow, point: int) -> float:
     share = tables.shares.get(flow.activity.name, 1.0)
     if not flow.activity.subscriber or not len(rows):
         return len(rows) / share
-    copies = np.bincount(pd.factorize(trials.of_table(tables, flow.activity).messages[rows])[0])
+    copies = np.bincount(label_rows(trials.of_table(tables, flow.activity).messages[rows]))
     further_copies = (copies * (copies - 1)).sum() / len(rows) / share  # that a row has on average
     return float(len(rows) / share / (1 + further_copies))
 

@@ -26,8 +26,16 @@ OF_GATEWAYS = "$share/platform/"  # and that of the gateways
 class Subscribers:
     """Finds the rows of a table that are for a subscriber, or for a group of subscribers."""
 
-    def __init__(self, tables: Tables, rows: pd.DataFrame, column: str = "subscriber"):
-        self._tables, self._rows, self._column = tables, rows, column
+    def __init__(self, tables: Tables, points: NDArray[np.int64], names: NDArray[np.object_]):
+        """@param points, names the point and the subscriber of each row"""
+        self._tables, self._points, self._names = tables, points, names
+
+    @classmethod
+    def from_rows(
+        cls, tables: Tables, rows: pd.DataFrame, column: str = "subscriber"
+    ) -> Subscribers:
+        """Return the subscribers in a column of some rows."""
+        return cls(tables, rows["point"].to_numpy(), rows[column].to_numpy(dtype=object))
 
     def find(self, name: str) -> list[str]:
         """Return the group or the subscriber with a name in lower case, if it has rows.
@@ -35,32 +43,36 @@ class Subscribers:
         Without a name, return all groups, unless all rows are for the same one.
         """
         if name:
-            known = {*self._groups.categories, *self._rows[self._column].unique()}
+            known = {*self._positions, *pd.unique(self._names)}
             return sorted(found for found in known if found.lower() == name)
-        if not _may_have_several(self._tables) or len(self._groups.categories) < 2:
+        if not _may_have_several(self._tables) or len(self._positions) < 2:
             return []
-        return [group for group in self._groups.categories if group]
+        return sorted(group for group in self._positions if group)
 
-    def select(self, name: str) -> NDArray[np.bool_]:
-        """Return whether each row is for a group or subscriber."""
-        if name in self._groups.categories:
-            return np.asarray(self._groups.codes == self._groups.categories.get_loc(name))
-        return np.asarray(self._rows[self._column] == name)
+    def select(self, name: str) -> slice | NDArray[np.intp]:
+        """Return the positions of the rows that are for a group or subscriber."""
+        if name in self._positions:
+            return self._positions[name]
+        return np.flatnonzero(self._names == name)
 
     def take(self, positions: NDArray[np.intp]) -> Subscribers:
         """Return the same for some of the rows, without looking their groups up again."""
-        part = Subscribers(self._tables, self._rows.iloc[positions], self._column)
-        part._groups = pd.Categorical(np.asarray(self._groups[positions]))
+        part = Subscribers(self._tables, self._points[positions], self._names[positions])
+        part._groups = self._groups[positions]
         return part
 
     @cached_property
-    def _groups(self) -> pd.Categorical:
+    def _groups(self) -> NDArray[np.object_]:
         """The group of each row; empty if it has none."""
-        groups = np.full(len(self._rows), "", dtype=object)
-        for (point,), positions in places(self._rows["point"]).items():
-            codes, names = pd.factorize(self._rows[self._column].iloc[positions])
+        groups = np.full(len(self._names), "", dtype=object)
+        for (point,), positions in places(self._points).items():
+            codes, names = pd.factorize(self._names[positions])
             groups[positions] = _find_groups(self._tables, point, pd.Series(names))[codes]
-        return pd.Categorical(groups)
+        return groups
+
+    @cached_property
+    def _positions(self) -> dict[str, slice | NDArray[np.intp]]:
+        return {group: positions for (group,), positions in places(self._groups).items()}
 
 
 def _find_groups(tables: Tables, point: int, names: pd.Series[str]) -> NDArray[np.object_]:

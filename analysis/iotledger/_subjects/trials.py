@@ -16,7 +16,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from .._base.frames import places
+from .._base.frames import label_rows, places
 from . import periods
 from .outcomes import Activity
 from .subject import Tables, once
@@ -42,13 +42,13 @@ def of_table(tables: Tables, activity: Activity) -> RowTrials:
     """Return the trials of the rows that `Tables.rows` has."""
     rows = tables.rows(activity)
     column = activity.sender or activity.whom
-    senders = _label(rows["point"], rows["run"], rows[column])
+    senders = label_rows(rows["point"], rows["run"], rows[column])
     first_rows = rows[["point", column]].iloc[np.unique(senders, return_index=True)[1]]
     groups = tables.find_nodes(first_rows, column).to_numpy()
     nodes = tables.nodes.reindex(groups)
 
     begins = rows[activity.begin].to_numpy(dtype=float)
-    messages = _label(senders, begins) if activity.subscriber else np.arange(len(rows))
+    messages = label_rows(senders, begins) if activity.subscriber else np.arange(len(rows))
     is_on_grid = nodes["pattern"].isin(ON_GRID).to_numpy()
     cycles = np.where(is_on_grid, nodes["cycle_s"].to_numpy(dtype=float), np.nan)[senders]
     within_sender = np.where(is_on_grid[senders], 0, messages)
@@ -56,7 +56,7 @@ def of_table(tables: Tables, activity: Activity) -> RowTrials:
     if is_program.any():
         blocks, gaps = _divide_into_blocks(senders[is_program], begins[is_program])
         within_sender[is_program], cycles[is_program] = blocks, gaps
-    return RowTrials(messages, _label(senders, within_sender), cycles, groups[senders])
+    return RowTrials(messages, label_rows(senders, within_sender), cycles, groups[senders])
 
 
 def has_phases(nodes: pd.DataFrame) -> bool:
@@ -89,12 +89,3 @@ def _divide_into_blocks(senders: Labels, begins: Numbers) -> tuple[Labels, Numbe
         if length > 1:
             cycles[positions] = gaps.mean()
     return blocks, cycles
-
-
-def _label(*columns: pd.Series[object] | NDArray[np.generic]) -> Labels:
-    """Return a number for each row, which is the same for rows with the same values."""
-    labels: Labels = np.zeros(len(columns[0]), dtype=np.intp)
-    for column in columns:
-        codes, values = pd.factorize(column)
-        labels = pd.factorize(labels * (len(values) + 1) + codes)[0]
-    return labels
