@@ -3,16 +3,21 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A sweep that is extended keeps its runs, and ends with the files of a fresh one."""
 
+import contextlib
+import itertools
+import os
 import shutil
+import signal
 
 import pytest
 
 import iotledger as il
 from fake_sweep import digests
+from iotledger._results import merge
 from iotledger._runs import sweeps
 from iotledger._store import growth
 
-pytestmark = pytest.mark.long
+pytestmark = [pytest.mark.long, pytest.mark.usefixtures("one_fork_server")]
 
 DELAY = "network.link.delay"
 SCENARIO = {
@@ -26,6 +31,14 @@ SCENARIO = {
 }
 FIRST = {DELAY: ["5ms", "9ms"]}
 LONGER = {DELAY: ["1ms", "5ms", "9ms"]}
+STUDY = {"precision": "1%", "budget": "2.4s"}
+CRASH = [{"type": "crash", "node": "broker", "at": "1s", "duration": "1s"}]
+METER = """
+async def meter(node):
+    while True:
+        await node.sleep("1s")
+        await node.publish("meter", node.number, qos=1)
+"""
 
 
 def sweep(out, axes, **keys):
@@ -45,6 +58,7 @@ def identify_runs(folder):
         ({DELAY: ["9ms", "7ms", "5ms"]}, 1),
         ({**FIRST, "repetitions": 2}, 2),
         ({**FIRST, "traffic.duration": ["3s", "5s"]}, 2),
+        ({"faults": [CRASH, []], **FIRST}, 2),
     ],
 )
 def test_only_the_missing_runs_are_simulated(tmp_path, axes, added):
@@ -67,35 +81,133 @@ def test_the_merged_rows_of_a_deleted_point_are_not_given_up(quick, tmp_path):
         sweep(tmp_path, {DELAY: ["5ms", "7ms"]})
 
 
-@pytest.mark.parametrize(
-    "module, step", [(growth, "rename"), (sweeps, "prepare"), (sweeps, "make_runs")]
-)
-def test_an_interrupted_extension_loses_no_run(quick, tmp_path, monkeypatch, module, step):
-    def interrupt(*_):
-        raise KeyboardInterrupt
+def press_ctrl_c_after(patch, module, names, count=1):
+    """Have the signal arrive when some functions have returned so often."""
+    calls = itertools.count(1)
 
-    out = tmp_path / "out"
-    sweep(out, FIRST)
-    before = identify_runs(out)
-    with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
-        patch.setattr(module, step, interrupt)
-        sweep(out, LONGER)
+    def wrap(function):
+        def call(*arguments, **options):
+            result = function(*arguments, **options)
+            if next(calls) == count:
+                signal.raise_signal(signal.SIGINT)
+            return result
 
-    sweep(out, LONGER)
+        return call
 
-    assert before < identify_runs(out)
-    sweep(tmp_path / "fresh", LONGER)
-    assert digests(out) == digests(tmp_path / "fresh")
+    for name in names:
+        patch.setattr(module, name, wrap(getattr(module, name)))
+
+
+def read_runs(folder):
+    """Return the runs' manifests, whose wall-clock times tell a run from its repetition."""
+    return {path.read_bytes() for path in folder.glob("**/run*/manifest.json")}
+
+
+def read_tables(folder):
+    return {path.name: path.read_bytes() for path in folder.glob("*.csv")}
+
+
+@pytest.fixture
+def devices(tmp_path):
+    (tmp_path / "growing_meter.py").write_text(METER, encoding="utf-8")
+    return {"duration": "5s", "meter": {"program": f"{tmp_path}/growing_meter.py:meter"}}
+
+
+@pytest.mark.parametrize("study, stride", [({}, 1), ({"precision": "1%", "budget": "1ms"}, 7)])
+def test_ctrl_c_after_a_change_of_the_folder_loses_no_run(
+    quick, tmp_path, monkeypatch, devices, study, stride
+):
+    keys = {"devices": devices, "faults": CRASH, **study}
+    longer = {DELAY: ["1ms", "5ms"]}
+    sweep(tmp_path / "first", {DELAY: ["5ms"]}, **keys)
+    sweep(tmp_path / "fresh", longer, **keys)
+    for count in itertools.count(1, stride):
+        out = shutil.copytree(tmp_path / "first", tmp_path / str(count))
+        with monkeypatch.context() as patch, contextlib.suppress(KeyboardInterrupt):
+            press_ctrl_c_after(patch, os, ["rename", "replace", "unlink", "mkdir", "link"], count)
+            sweep(out, longer, **keys)
+            break
+        finished = read_runs(tmp_path / "first") | read_runs(out)
+
+        sweep(out, longer, **keys)
+
+        assert finished <= read_runs(out), count
+        assert digests(out) == digests(tmp_path / "fresh"), count
+    assert count > 20
+
+
+def test_the_report_of_an_interrupted_extension_has_the_right_values(quick, tmp_path, monkeypatch):
+    sweep(tmp_path, FIRST)
+    before = read_tables(tmp_path)
+    press_ctrl_c_after(monkeypatch, growth, ["rename"])
+    with pytest.raises(KeyboardInterrupt):
+        sweep(tmp_path, LONGER)
+
+    merge.rebuild(tmp_path)
+
+    assert read_tables(tmp_path / "unfinished") == before
+
+
+@pytest.mark.parametrize("mistake", [LONGER, {**FIRST, "repetitions": 100}])
+def test_an_extension_without_finished_runs_can_be_taken_back(
+    quick, tmp_path, monkeypatch, mistake
+):
+    sweep(tmp_path, FIRST)
+    before = digests(tmp_path), identify_runs(tmp_path)
+    press_ctrl_c_after(monkeypatch, sweeps, ["prepare"])
+    with pytest.raises(KeyboardInterrupt):
+        sweep(tmp_path, mistake)
+
+    sweep(tmp_path, FIRST)
+
+    assert (digests(tmp_path), identify_runs(tmp_path)) == before
+
+
+def test_a_folder_in_the_place_of_a_point_costs_no_run_and_no_file(quick, tmp_path):
+    sweep(tmp_path, FIRST)
+    before = identify_runs(tmp_path)
+    (tmp_path / "0002-delay=5ms").mkdir()
+    (tmp_path / "0002-delay=5ms" / "notes.txt").touch()
+
+    sweep(tmp_path, LONGER)
+
+    assert before < identify_runs(tmp_path) and any(tmp_path.glob("*/notes.txt"))
+
+
+def test_a_sweep_with_a_program_of_the_script_keeps_its_runs(quick, tmp_path):
+    async def meter(node):
+        await node.publish("meter", node.number, qos=1)
+
+    scenario = {**SCENARIO, "devices": {"duration": "5s", "meter": {"program": meter}}}
+    il.sweep(scenario, FIRST, out=tmp_path / "out")
+    before = identify_runs(tmp_path / "out")
+
+    for name in ("out", "fresh"):
+        il.sweep(scenario, LONGER, repetitions=2, out=tmp_path / name)
+
+    assert before < identify_runs(tmp_path / "out")
+    assert digests(tmp_path / "out") == digests(tmp_path / "fresh")
+
+
+@pytest.mark.parametrize("first", [{}, STUDY])
+def test_a_study_can_get_precision_values_and_repetitions_at_once(quick, tmp_path, first):
+    sweep(tmp_path / "out", {DELAY: ["5ms"]}, **first)
+    before = identify_runs(tmp_path / "out")
+
+    for name in ("out", "fresh"):
+        sweep(tmp_path / name, {DELAY: ["1ms", "5ms"], "repetitions": 11}, **STUDY)
+
+    assert before < identify_runs(tmp_path / "out")
+    assert read_tables(tmp_path / "out") == read_tables(tmp_path / "fresh")
 
 
 def test_a_study_with_precision_keeps_the_runs_of_its_stages(tmp_path):
-    study = {"precision": "1%", "budget": "2.4s"}
-    sweep(tmp_path / "out", {DELAY: ["5ms"]}, **study)
+    sweep(tmp_path / "out", {DELAY: ["5ms"]}, **STUDY)
     before = identify_runs(tmp_path / "out")
 
-    grown = sweep(tmp_path / "out", {DELAY: ["1ms", "5ms"]}, **study)
+    grown = sweep(tmp_path / "out", {DELAY: ["1ms", "5ms"]}, **STUDY)
 
-    fresh = sweep(tmp_path / "fresh", {DELAY: ["1ms", "5ms"]}, **study)
+    fresh = sweep(tmp_path / "fresh", {DELAY: ["1ms", "5ms"]}, **STUDY)
     assert len(list((tmp_path / "out" / "stages").glob("0002-*"))) > 1
     assert before < identify_runs(tmp_path / "out")
     assert len(identify_runs(tmp_path / "out")) == len(identify_runs(tmp_path / "fresh"))

@@ -15,6 +15,7 @@ import tempfile
 import threading
 import warnings
 from concurrent.futures import Future
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
@@ -23,8 +24,8 @@ from .._base.heading import read_heading
 from .._base.points import Point, cells, expand
 from .._base.text import noun
 from .._judging.advice import FILE as ADVICE
-from .._store import cpp_results, folders, manifest, trace_files
-from .._store.inputs import STAGES, Inputs
+from .._store import cpp_results, folders, growth, manifest, trace_files
+from .._store.inputs import STAGES, UP, Inputs
 from .._store.manifest import ResultError
 
 if TYPE_CHECKING:
@@ -156,12 +157,10 @@ def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables
 
     scenario = _core.Scenario.load(str(out / "scenario.yaml"))
     points = expand(scenario)
-    # By number: the label of a swept file is as it was written, and the stored scenario names its copy.
-    there = {path.parent.name.partition("-")[0]: path.parent for path in out.glob(f"{folders.POINTS}/scenario.yaml")}
-    runs = [(point, folder) for point in points for run in range(1, scenario.repetitions + 1)
-            if (folder := there.get(f"{point.number:04d}", out / point.folder) / f"run{run}")
-            and (folder / manifest.NAME).is_file()]
     text = scenario.to_yaml()
+    there = _locate_points(out, points, text)
+    runs = [(point, folder) for point in points if point.number in there for run in range(1, scenario.repetitions + 1)
+            if ((folder := there[point.number] / f"run{run}") / manifest.NAME).is_file()]
     if not runs:
         raise ResultError(f"{out}: expected the runs of its scenario.yaml, found those of another")
     total = len(points) * scenario.repetitions
@@ -169,6 +168,17 @@ def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables
     (out / UNFINISHED).mkdir(exist_ok=True)
     return publish_runs(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
                         f"{len(runs)} of {total} {noun(total, 'runs')} had finished" * (len(runs) < total), answer)
+
+
+def _locate_points(out: Path, points: Sequence[Point], scenario_yaml: str) -> dict[int, Path]:
+    """Return the folders of a stored sweep's points by number. An interrupted extension may have renamed them."""
+    inputs = Inputs(scenario_yaml, [point.yaml for point in points])
+    names = growth.match(out, [replace(point, yaml=inputs.stored(point.yaml, UP)) for point in points])
+    # Another release may have stored a point in other words. It keeps its number; a swept file changes its label.
+    others = {path.name: path.name for path in out.glob(folders.POINTS)
+              if path.name not in names and any(path.glob("run*"))}
+    numbers = {new.partition("-")[0]: out / old for old, new in (others | names).items()}
+    return {int(number): folder for number, folder in numbers.items() if number.isdecimal()}
 
 
 def withdraw_unfinished(out: Path) -> None:

@@ -10,6 +10,7 @@ import warnings
 from pathlib import Path
 from typing import Sequence
 
+from .._base import interrupts
 from .._base.points import Point
 from .._store import folders, manifest
 from .._store.inputs import STAGES
@@ -63,7 +64,8 @@ def link_last_runs(stages: Sequence[Plan], final: Plan) -> None:
 
 
 def _link_run(source: Path, target: Path) -> None:
-    shutil.copytree(source, target, copy_function=_link_or_copy)
+    with interrupts.held_back():  # a part of a run would be simulated again
+        shutil.copytree(source, target, copy_function=_link_or_copy)
 
 
 def _link_or_copy(source: str, target: str) -> None:

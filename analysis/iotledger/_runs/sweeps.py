@@ -24,7 +24,7 @@ from dataclasses import dataclass, field, replace as replace_fields
 from functools import cache
 from itertools import accumulate
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping, Sequence
 
 from .. import _core
 from .._base import interrupts
@@ -259,7 +259,7 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
     Traces stay as long as their runs do. @return as `prepare` does @throws as `execute` does
     """
     changed = check_folder(plan, replace)
-    renumber(plan)
+    renumber(plan)  # before the scenario is stored, so that it names no point with the runs of another
     has_traces = (plan.out / trace_files.FOLDER).is_dir()
     earlier = folders.identify_runs(plan.out.glob(f"{folders.POINTS}/run*")) if has_traces else set()
     cpp_results.forget(plan.out)
@@ -293,7 +293,8 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
 
 def renumber(plan: Plan) -> None:
     """Gives the points that a plan's folder has already their folders in the plan."""
-    if names := {old: new for old, new in growth.match(plan.out, plan.points).items() if old != new}:
+    as_written = [point for point in plan.points if point.stretch == 1]  # a longer one may equal another point
+    if names := growth.find_moves(plan.out, as_written):
         _withdraw_merged(plan.out)
         growth.rename(plan.out, names)
 
@@ -320,10 +321,11 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
     @return the runs that are not there yet, or that another build made and that are not to be kept
     """
     planned = {point.folder: (point.runs or plan.repetitions) if replace else sys.maxsize for point in plan.points}
-    plan.inputs.write(plan.out)
+    with interrupts.held_back():  # a copy that is not yet listed would pass for a file of the user's
+        plan.inputs.write(plan.out)
+    renumber(plan)
     for point in plan.points:
         folder = plan.out / point.folder
-        _adopt(folder, planned, point.yaml)
         folder.mkdir(exist_ok=True)
         merge.write_text(folder / "scenario.yaml", point.yaml)
     folders.remove_points(plan.out, planned)
@@ -458,18 +460,6 @@ def _check_place(out: Path) -> None:
         for name in (manifest.NAME, "scenario.yaml", *merge.DERIVED, *merge.TABLES):
             if (out / name).exists():
                 raise FileExistsError(errno.EEXIST, "this file does not belong to a sweep", str(out / name))
-
-
-def _adopt(folder: Path, planned: Iterable[str], scenario_yaml: str) -> None:
-    """Renames a point's folder that `renumber` does not recognize, because another release has stored its scenario
-    in other words. Its number may have changed, or its label, because a swept file is named by its copy."""
-    number, dash, label = folder.name.partition("-")
-    if dash and not folder.exists():
-        for other in sorted(folder.parent.glob("[0-9]*-*")):
-            if other.name not in planned and (other.name.partition("-")[2] == label or other.name.startswith(
-                    f"{number}-") and merge.has_text(other / "scenario.yaml", scenario_yaml)):
-                other.rename(folder)
-                return
 
 
 def _withdraw_merged(out: Path) -> None:

@@ -28,19 +28,18 @@ def is_extended_by(
     resolved: Mapping[str, str],
     inputs: Inputs,
 ) -> bool:
-    """Return whether a folder has a sweep all of whose runs also belong to another one.
+    """Return whether a folder has a sweep all of whose finished runs also belong to another one.
 
     @param points, repetitions, inputs of that other sweep, with its scenarios as they are stored
     @param resolved the same scenarios with absolute paths, by the folders of the points
     """
     stored = read_scenario(folder)
-    if not stored or (stored.get("sweep") or {}).get("repetitions", 1) > repetitions:
+    last_runs = _find_last_runs(folder)
+    if not stored or not last_runs or inputs.would_replace_recording(folder):
         return False
-    names = set(_list_points(folder))
-    with contextlib.suppress(manifest.ResultError):  # the merged tables may be all that is left
-        names.update(point["folder"] for point in manifest.load(folder).get("points", ()))
+    asked = (stored.get("sweep") or {}).get("repetitions", 1)  # `precision` may have made more
     matches = match(folder, points)
-    if not names or names != matches.keys() or inputs.would_replace_recording(folder):
+    if min(asked, max(last_runs.values())) > repetitions or last_runs.keys() - matches.keys():
         return False
     for old, new in matches.items():  # a stored scenario does not tell two modules of a name apart
         runs = sorted(_locate_written(folder, old).glob("run*"))
@@ -64,21 +63,52 @@ def match(folder: Path, points: Sequence[Point]) -> dict[str, str]:
     return matches
 
 
+def find_moves(folder: Path, points: Sequence[Point]) -> dict[str, str]:
+    """Return the new name of each stored point that has another folder among some points.
+
+    Another release may have stored a scenario in other words. Such a point is known by its label,
+    and its runs have yet to be compared with the scenario.
+    """
+    names = match(folder, points)
+    present = {path.name for path in folder.glob(POINTS) if path.is_dir()}
+    planned = {point.folder for point in points}
+    by_label = {_label(name): name for name in sorted(present - planned - names.keys())}
+    for new in sorted(planned - present - set(names.values())):
+        if _label(new) and _label(new) in by_label:
+            names[by_label.pop(_label(new))] = new
+    return {old: new for old, new in names.items() if old != new}
+
+
 def rename(folder: Path, names: Mapping[str, str]) -> None:
     """Rename the folders of points, and those of their stages. Ctrl-C waits until that is done.
 
-    A point stays where it is if one that is not renamed has its new name.
+    Any other folder that has one of the new names is left aside.
     """
-    movable = dict(names)
-    while blocked := [
-        old for old, new in movable.items() if new not in movable and (folder / new).exists()
-    ]:
-        del movable[blocked[0]]
+    aside = ASIDE
+    while any(folder.glob(f"{aside}*")):
+        aside += ASIDE
     with interrupts.held_back():
-        for old in movable:
-            _rename_point(folder, old, ASIDE + old)
-        for old, new in movable.items():
-            _rename_point(folder, ASIDE + old, new)
+        for name in {*names, *names.values()}:
+            _rename_point(folder, name, aside + name)
+        for old, new in names.items():
+            _rename_point(folder, aside + old, new)
+
+
+def _label(name: str) -> str:
+    return name.partition("-")[2]
+
+
+def _find_last_runs(folder: Path) -> dict[str, int]:
+    """Return the number of the last finished run of each point that has any, by its folder."""
+    last_runs = {}
+    with contextlib.suppress(manifest.ResultError):  # the merged tables may be all that is left
+        facts = manifest.load(folder)
+        last_runs = {point["folder"]: facts["repetitions"] for point in facts.get("points", ())}
+    for name in _list_points(folder):
+        for run in (*folder.glob(f"{name}/run*"), *_locate_written(folder, name).glob("run*")):
+            if (number := run.name.removeprefix("run")).isdecimal():
+                last_runs[name] = max(int(number), last_runs.get(name, 0))
+    return last_runs
 
 
 def _list_points(folder: Path) -> list[str]:
@@ -92,7 +122,8 @@ def _locate_written(folder: Path, name: str) -> Path:
 
 
 def _rename_point(folder: Path, old: str, new: str) -> None:
-    (folder / old).rename(folder / new)
+    if (folder / old).exists():
+        (folder / old).rename(folder / new)
     for runs in list((folder / STAGES).glob(f"{old}-x[0-9]*/{old}")):
         stage = runs.parent
         target = stage.with_name(new + stage.name.removeprefix(old))
