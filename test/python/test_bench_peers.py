@@ -36,6 +36,8 @@ if sys.argv[1] == "report":
     sys.exit()
 out = pathlib.Path(sys.argv[sys.argv.index("--out") + 1])
 cores = int(sys.argv[-1]) if "--cores" in sys.argv else 0
+if out.exists():
+    sys.exit()
 out.mkdir()
 (out / "telemetry.csv").write_text(str({table}))
 (out / "rows").write_bytes(b"x" * 2**20)
@@ -46,6 +48,11 @@ else:
 manifest = dict(format=1, files=dict(), scenario=dict(), cpuSeconds=-1,
                 wallSeconds=(8, 9, {two})[cores])
 (out / "manifest.json").write_text(json.dumps(manifest))
+"""
+GROUPS = """
+import os, sys
+with open(sys.argv[1], "w") as file:
+    file.write("16" if os.environ["PYTHONPATH"].endswith("older/analysis") else "2")
 """
 START = """#!{python} -S
 import json, os, pathlib, sys
@@ -80,6 +87,8 @@ def bench(tmp_path, monkeypatch):
     monkeypatch.setattr(bench_scale, "DRIVER", tmp_path / "iot-ledger")
     monkeypatch.setattr(bench_commands, "DRIVER", tmp_path / "iot-ledger")
     monkeypatch.setattr(bench_commands, "SIMPY_MODEL", ("-S", "-c", "sum(range(100_000))"))
+    monkeypatch.setattr(bench_commands, "GROUPS_PROGRAM", ("-S", "-c", GROUPS))
+    monkeypatch.setattr(bench_peers, "SIMPY_LEDGER", bench_commands.SIMPY_MODEL)
     return call
 
 
@@ -105,6 +114,7 @@ def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
         "| the same, compared with a run without --cores | 5.00 s | 8.00 s | 1.60 times as fast |"
         in page
     )
+    assert f"| {bench_peers.WHOLE_LEDGER} |" in page
     for text in (page, capfd.readouterr().out):
         assert "the median of 2" in text and "SimGrid version 3.4, GCC 1.2" in text
 
@@ -124,13 +134,14 @@ def test_whole_commands_are_compared_with_a_baseline(bench, tmp_path):
 
     found = json.loads((tmp_path / "commands.json").read_text(encoding="utf-8"))
     assert len(found["goals"]) == len(bench_commands.ROWS)
-    disk, outside = (
+    disk, outside, answer = (
         found["rows"][[row.cost for row in bench_commands.ROWS].index(cost)]
-        for cost in ("disk_mb", "outside_s")
+        for cost in ("disk_mb", "outside_s", "answer_s")
     )
     # A file with two names counts once.
     assert (disk["here"], disk["ratio"]) == pytest.approx((1.05, 0.5), rel=0.03)
     assert outside["here"] > 1  # the manifest claims -1 s
+    assert answer["ratio"] == 2 / 16
 
 
 @pytest.mark.parametrize(
@@ -200,3 +211,15 @@ def test_the_simpy_model_delivers_every_reading_after_its_three_stages():
         text=True,
     ).stdout.split()
     assert (int(count), float(p95)) == (70, pytest.approx(5e-3 + 40e-6 + 10e-6))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("tps, batching", [(1, 0.5), (20, 4.5 / 20)])
+def test_the_simpy_ledger_cuts_blocks_by_timeout_and_by_count(tps, batching):
+    pytest.importorskip("simpy")
+    command = [sys.executable, bench_peers.SIMPY_LEDGER[0], "500", str(tps)]
+
+    count, mean = subprocess.check_output(command, text=True).split()
+
+    # Eight hops take 16 ms, and the work takes 16 to 20 ms, by the size of the block.
+    assert (int(count), float(mean)) == (500, pytest.approx(batching + 0.034, abs=0.005))

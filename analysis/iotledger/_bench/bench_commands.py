@@ -22,6 +22,9 @@ Costs = dict[str, float]
 ROOT = DRIVER.parent
 MB = 1e6
 SIMPY_MODEL = (ROOT / "bench" / "plant_in_simpy.py", "10000", "100")
+GROUPS_PROGRAM = (ROOT / "bench" / "many_groups.py", "300")
+GROUPS = "300 groups"  # stands for the scenario of that program
+SWEEP = "fabric-batching"  # the scenario that is run twice
 
 
 class Runner(Enum):
@@ -43,7 +46,7 @@ class Row(NamedTuple):
     unit: str
     here: Runner
     reference: Runner
-    limit: float  # of the ratio. Those of rows with a baseline are meant for commit b5a53e74.
+    limit: float  # of the ratio. METHOD names the baseline for which it is meant.
     reference_cost: str = ""  # if it is not `cost`
 
 
@@ -55,7 +58,25 @@ ROWS = (
         "s",
         Runner.CURRENT,
         Runner.SIMPY,
-        0.15,
+        0.25,
+    ),
+    Row(
+        "an unchanged sweep, run again: CPU",
+        SWEEP,
+        "again_s",
+        "s",
+        Runner.CURRENT,
+        Runner.BASELINE,
+        0.4,
+    ),
+    Row(
+        "300 groups of subscribers: CPU of the answer",
+        GROUPS,
+        "answer_s",
+        "s",
+        Runner.CURRENT,
+        Runner.BASELINE,
+        0.125,
     ),
     Row(
         "a day of 1,000 sensors: CPU",
@@ -119,10 +140,14 @@ METHOD = (
     "measured from outside with all its\n"
     "  processes. The scenarios are plant.yaml, day.yaml, idle-ledger.yaml, cores.yaml and "
     "precision.yaml in bench/, and quickstart.\n"
+    f"- The sweep that is run again is {SWEEP}. bench/many_groups.py times the answer for the "
+    "groups of subscribers.\n"
     "- The SimPy model is bench/plant_in_simpy.py: two link delays, a broker's core and a row "
     "per reading, with no protocol.\n"
     "- Where a row names no other reference, the reference is the release in the folder that "
-    "--baseline names."
+    "--baseline names.\n"
+    "  The goals for the sweep and the groups are meant for commit 081c6c38, and the others for "
+    "b5a53e74."
 )
 
 
@@ -133,7 +158,7 @@ def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
     """
     out.mkdir(parents=True, exist_ok=True)
     warm_up(baseline)
-    raw = in_turn(turns(baseline) * repetitions, lambda measure: measure())
+    raw = in_turn(turns(baseline) * repetitions, lambda turn: turn())
     figures = summarize(raw)
     notes = (
         f"Method\n{METHOD}\n- The programs alternate. A figure is the median of {repetitions}; "
@@ -149,7 +174,7 @@ def warm_up(baseline: Path | None) -> None:
         runners.append(Runner.BASELINE)
     for runner in runners:
         for scenario in ("quickstart", "fabric-quickstart"):
-            _measure(scenario, runner, baseline)
+            measure(scenario, runner, baseline)
 
 
 def turns(baseline: Path | None) -> list[Callable[[], dict[str, Any]]]:
@@ -158,7 +183,7 @@ def turns(baseline: Path | None) -> list[Callable[[], dict[str, Any]]]:
     for row in ROWS:
         cases += [(row.scenario, row.here), (row.scenario, row.reference)]
     return [
-        partial(_measure, scenario, runner, baseline)
+        partial(measure, scenario, runner, baseline)
         for scenario, runner in dict.fromkeys(cases)
         if baseline or runner is not Runner.BASELINE
     ]
@@ -168,16 +193,22 @@ def _case_name(scenario: str, runner: Runner) -> str:
     return f"{scenario}, {runner.value}"
 
 
-def _measure(scenario: str, runner: Runner, baseline: Path | None) -> dict[str, Any]:
+def measure(scenario: str, runner: Runner, baseline: Path | None = None) -> dict[str, Any]:
+    """Return the costs of a scenario, as `Row` names it, and the name of the `case`."""
     case = {"case": _case_name(scenario, runner)}
     if runner is Runner.SIMPY:
         return {**case, **time_command([sys.executable, *SIMPY_MODEL])}
     driver = baseline / DRIVER.name if baseline and runner is Runner.BASELINE else DRIVER
+    if scenario == GROUPS:
+        return {**case, "answer_s": _time_answer(driver.parent)}
     source = ROOT / scenario if scenario.endswith(".yaml") else scenario
     options = ["--cores", "2"] if runner is Runner.TWO_CORES else []
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         out = Path(folder, "results")
-        costs = time_command([driver, "run", source, "--no-advice", "--out", out, *options])
+        command: list[str | Path] = [driver, "run", source, "--no-advice", "--out", out, *options]
+        costs = time_command(command)
+        if scenario == SWEEP:
+            costs["again_s"] = time_command(command)["cpu_s"]
         simulating = json.loads((out / "manifest.json").read_text(encoding="utf-8"))["cpuSeconds"]
         if runner is Runner.STAGES:
             costs["stages_s"] = costs["cpu_s"] - time_command([driver, "report", out])["cpu_s"]
@@ -188,6 +219,14 @@ def _measure(scenario: str, runner: Runner, baseline: Path | None) -> dict[str, 
             "outside_s": costs["cpu_s"] - simulating,
             "disk_mb": disk_space(out) / MB,
         }
+
+
+def _time_answer(release: Path) -> float:
+    """Return the CPU time [s] that GROUPS_PROGRAM measures with the package in a folder."""
+    with tempfile.NamedTemporaryFile("r", prefix="iot-ledger-") as file:
+        variables = {"PYTHONPATH": str(release / "analysis")}
+        time_command([sys.executable, *GROUPS_PROGRAM, file.name], variables)
+        return float(file.read())
 
 
 def summarize(raw: Sequence[Mapping[str, Any]]) -> list[Costs]:

@@ -10,6 +10,7 @@ from __future__ import annotations
 import platform
 import re
 import statistics
+import sys
 import tempfile
 from functools import partial
 from pathlib import Path
@@ -18,8 +19,9 @@ from typing import Any, Callable, Mapping, NamedTuple, Sequence
 from .._store import manifest
 from . import bench_commands, bench_scale
 from .bench import BARE, OURS, ask_round
-from .bench_commands import HEAD, compare, to_cells
+from .bench_commands import HEAD, ROOT, Runner, compare, to_cells
 from .bench_goals import PROGRAMS, BenchError, Goal, in_turn, publish
+from .stopwatch import time_command
 
 Sample = dict[str, Any]  # the values of one measurement
 
@@ -32,6 +34,8 @@ SIMGRID = (
 )
 CORES = "bench/cores.yaml"
 TRANSACTIONS = 2000  # of bench_scale.MESSAGE_LEDGER
+FOUR_PEERS = "bench/four-peers.yaml"
+SIMPY_LEDGER = (ROOT / "bench" / "fabric_simpy.py", "20000", "150")
 GB = 1024.0**3
 
 
@@ -70,6 +74,7 @@ PAIRS = (
     ),
 )
 LEDGER = "a ledger's transaction"
+WHOLE_LEDGER = "20,000 transactions: CPU, compared with SimPy"
 TWO_CORES = "one run with --cores 2, compared with --cores 1"
 MILLION = "a million devices verify"
 
@@ -87,6 +92,9 @@ METHOD = (
     "a ratio is the median of the individual ratios.\n"
     "- A transaction: the CPU time of bench/ledger-paper.yaml at message level, with setup, "
     "divided by its 2,000 writes.\n"
+    "- 20,000 transactions: bench/four-peers.yaml and bench/fabric_simpy.py as whole commands. "
+    "The SimPy model endorses,\n"
+    "  orders and validates, without Raft, gossip, conflicts or bytes.\n"
     "- Two cores: the wall time in the manifest of `run bench/cores.yaml`. "
     "One and two cores write the same tables.\n"
     "- A million devices: scenarios/million-devices.yaml, measured once."
@@ -117,6 +125,7 @@ def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> l
     turns = [
         *(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),
         Turn(LEDGER, partial(bench_scale.measure_case, programs, bench_scale.MESSAGE_LEDGER), 2),
+        Turn(WHOLE_LEDGER, _measure_ledgers, 30),
         Turn(TWO_CORES, _measure_cores, 15),
         # The commands name their cases themselves.
         *(Turn("", command, 8) for command in bench_commands.turns(baseline)),
@@ -140,6 +149,13 @@ def _measure_pair(programs: Path, pair: Pair) -> Sample:
         "peer_us": 1e6 * peer["cpu_s"] / peer["messages"],
         "compiler": ours["compiler"],
         "peer": peer["peer"],
+    }
+
+
+def _measure_ledgers() -> Sample:
+    return {
+        "ours_s": bench_commands.measure(FOUR_PEERS, Runner.CURRENT)["cpu_s"],
+        "peer_s": time_command([sys.executable, *SIMPY_LEDGER])["cpu_s"],
     }
 
 
@@ -179,6 +195,7 @@ def summarize(raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
         "million_s": series(MILLION, "cpu_s")[0],
         "million_gb": series(MILLION, "rss_bytes")[0] / GB,
         "commands": bench_commands.summarize(raw),
+        "ledger_s": compare(series(WHOLE_LEDGER, "ours_s"), series(WHOLE_LEDGER, "peer_s")),
     }
 
 
@@ -220,6 +237,7 @@ def cells(figures: Mapping[str, Any]) -> list[list[str]]:
         *(to_cells(pair.name, both, "µs") for pair, both in zip(PAIRS, figures["pairs_us"])),
         to_cells("a message, 10,000 devices, compared with 100", figures["growth_us"], "µs"),
         [LEDGER, f"{figures['transaction_ms']:.2f} ms", "", ""],
+        to_cells(WHOLE_LEDGER, figures["ledger_s"], "s"),
         faster(TWO_CORES, figures["cores_s"]),
         faster("the same, compared with a run without --cores", figures["uncut_s"]),
         [MILLION, f"{figures['million_s']:.0f} s, {figures['million_gb']:.1f} GB", "", ""],
