@@ -9,6 +9,7 @@
 #include "ns3/openssl-library.h"
 #include "ns3/pem-encoding.h"
 #include "ns3/protobuf-coding.h"
+#include "ns3/result-cache.h"
 
 #include <algorithm>
 #include <array>
@@ -218,8 +219,17 @@ CallerIdentity::Read(const SharedBytes& creator)
 std::optional<std::string>
 FormatCallerId(const SharedBytes& certificate, CallerIdForm form)
 {
-    const auto read = ReadCertificate(certificate.ToString());
-    return read ? std::optional(FormatId(read.get(), form)) : std::nullopt;
+    // A client's id is asked for with each of its transactions, and OpenSSL parses slowly.
+    constexpr std::size_t LIMIT = 16 << 20; // [B] about 20,000 certificates
+    static ResultCache<std::optional<std::string>> ids(LIMIT);
+    const auto bytes = certificate.ToString();
+    const auto key = static_cast<char>(form) + bytes;
+    if (const auto* known = ids.Find(key))
+    {
+        return *known;
+    }
+    const auto read = ReadCertificate(bytes);
+    return ids.Keep(key, read ? std::optional(FormatId(read.get(), form)) : std::nullopt);
 }
 
 } // namespace iotledger
