@@ -8,7 +8,6 @@
 
 #include "fabric-keys.h"
 
-#include "ns3/gossip-load.h"
 #include "ns3/gossip-spread.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/scenario-point.h"
@@ -149,7 +148,8 @@ CountGossip(const ScenarioPoint& point)
     }
     else
     {
-        work.gossipTasks = peers * std::min(copies, GossipLoad::MOST_TASKS);
+        constexpr double MOST_COUNTED = 60; // [1/s] as work.csv defines gossip_tasks
+        work.gossipTasks = peers * std::min(copies, MOST_COUNTED);
     }
     return work;
 }

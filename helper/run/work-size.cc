@@ -88,8 +88,8 @@ WorkRow::Describe()
         Column("gossip_messages", &Row::gossipMessages, "",
             "Alive and state messages that peers receive."),
         Column("gossip_tasks", &Row::gossipTasks, "",
-            "CPU tasks that stand for these messages if fabric.gossip.membership is load. The two "
-            "columns before this one are then 0."),
+            "These messages, up to 60 per peer and second, if fabric.gossip.membership is load. The "
+            "two columns before this one are then 0."),
     });
     // clang-format on
     return table;

@@ -96,10 +96,49 @@ CoreScheduler::Dispatch()
         RunQueue* queue = Choose();
         if (!queue)
         {
-            return;
+            break;
         }
         Run(*queue);
     }
+    if (!m_withFluid.empty())
+    {
+        ShareIdleCores();
+    }
+}
+
+void
+CoreScheduler::SetFlow(RunQueue& queue, const TaskFlow& flow)
+{
+    if (!queue.fluid)
+    {
+        queue.fluid = std::make_unique<FluidQueue>();
+        m_withFluid.push_back(&queue);
+    }
+    queue.SetFlow(GetNow(), flow);
+    ShareIdleCores();
+}
+
+void
+CoreScheduler::ShareIdleCores()
+{
+    const Time now = GetNow();
+    double flows = 0;
+    for (const auto* queue : m_withFluid)
+    {
+        flows += queue->fluid->IsFlowing(now) ? 1 : 0;
+    }
+    const double share = (m_settings.cores - m_busy) / std::max(flows, 1.0);
+    for (const auto* queue : m_withFluid)
+    {
+        const double freeThreads = GetThreads(*queue) - queue->running;
+        queue->fluid->SetRoom(now, {std::min(share, freeThreads), !queue->IsIdle()});
+    }
+}
+
+uint32_t
+CoreScheduler::GetThreads(const RunQueue& queue) const
+{
+    return queue.threads == 0 ? m_settings.cores : queue.threads;
 }
 
 void
@@ -142,7 +181,7 @@ CoreScheduler::Choose()
             }
             continue;
         }
-        const uint32_t threads = queue->threads == 0 ? m_settings.cores : queue->threads;
+        const uint32_t threads = GetThreads(*queue);
         if (queue->HasWork() && queue->running < threads && (!best || comesBefore(*queue, *best)))
         {
             best = queue;
@@ -170,12 +209,19 @@ CoreScheduler::Run(RunQueue& queue)
     }
     work.life = queue.life;
     const Time slice = ScaleTime(m_settings.slice, work.tasks);
-    const Time run = m_settings.fair ? std::min(work.left, slice) : work.left;
+    Time run = m_settings.fair ? std::min(work.left, slice) : work.left;
     work.left -= run;
     if (work.kind == RunQueue::Work::Kind::TASK)
     {
         m_totals.waited += static_cast<double>(DirectSimulator::GetSteps() - work.queued);
         m_totals.served += static_cast<double>(run.GetTimeStep());
+        if (queue.fluid && !work.begun)
+        {
+            const Time ahead = queue.TakeFluidBacklog(GetNow(), work);
+            work.begun = GetNow() + ahead;
+            m_totals.waited += ahead.GetDouble();
+            run += ahead;
+        }
     }
     if (!work.begun)
     {

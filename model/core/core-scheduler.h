@@ -35,6 +35,9 @@ namespace iotledger
  * was idle comes back with at least the least virtual run time of the active processes, minus the
  * sleeper's credit, so that it cannot claim the time it slept.
  *
+ * The processes that have a TaskFlow share the idle cores equally for it. What these leave undone
+ * runs ahead of the process's next task, without slices.
+ *
  * Source: Linux 5.15, kernel/sched/fair.c (pick_next_entity, update_curr, place_entity), with the
  * process as the entity, as in group scheduling. Left out: queues per core and their balancing,
  * pre-emption on wake-up before the slice is over.
@@ -65,6 +68,9 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
     /// Queues the task of a thread that comes back from a blocking call (see Process).
     void Return(const Ptr<RunQueue>& queue, Time duration, Executor::Task done);
 
+    /// Replaces the TaskFlow of a process. @param flow with its work in core-time
+    void SetFlow(RunQueue& queue, const TaskFlow& flow);
+
     uint32_t GetBusyCores() const;
     Time GetBusyTime() const;
     Time GetWaitingWork() const; //!< [core-time] of the tasks that have no core
@@ -80,6 +86,8 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
 
     void Dispatch();                //!< gives free cores work
     void Activate(RunQueue& queue); //!< has Choose consider a process that got work
+    void ShareIdleCores();          //!< among the fluids
+    uint32_t GetThreads(const RunQueue& queue) const;
     RunQueue* Choose();
     void Run(RunQueue& queue);
     void EndRun(RunQueue& queue, RunQueue::Work& work, Time run);
@@ -90,6 +98,7 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
 
     Settings m_settings;
     std::vector<Ptr<RunQueue>> m_queues; //!< in the order they were added
+    std::vector<RunQueue*> m_withFluid;  //!< those that have a FluidQueue
     /// Those that have work, in the same order; and some that had, until Choose finds out.
     std::vector<RunQueue*> m_active;
     uint32_t m_busy{0};      //!< cores that run a task

@@ -7,6 +7,8 @@
 #ifndef MESSAGE_FRAMING_H
 #define MESSAGE_FRAMING_H
 
+#include "ns3/shared-bytes.h"
+
 #include <cstddef>
 #include <cstdint>
 
@@ -44,6 +46,15 @@ class MessageFraming
 
     /// @return [B] the most that Measure ever needs to see.
     virtual std::size_t GetHeaderLimit() const = 0;
+
+    /// @return whether @p bytes are exactly one message.
+    virtual bool IsOneMessage(const SharedBytes& bytes) const
+    {
+        // The head of the whole would be a copy of a payload that all its receivers share.
+        const auto start = bytes.Slice(0, GetHeaderLimit());
+        const auto extent = Measure(start.GetHead(), start.GetHeadSize());
+        return extent.verdict == Verdict::KNOWN && extent.size == bytes.GetSize();
+    }
 };
 
 /**
@@ -65,6 +76,11 @@ class StreamFraming : public MessageFraming
     std::size_t GetHeaderLimit() const override
     {
         return MAX_PIECE;
+    }
+
+    bool IsOneMessage(const SharedBytes& bytes) const override
+    {
+        return !bytes.IsEmpty() && bytes.GetSize() <= MAX_PIECE;
     }
 };
 

@@ -6,6 +6,7 @@
 
 #include "process.h"
 
+#include "ns3/core-scheduler.h"
 #include "ns3/double.h"
 #include "ns3/pointer.h"
 #include "ns3/run-queue.h"
@@ -155,8 +156,27 @@ Process::SubmitMerged(Time duration, double tasks, Task done)
 }
 
 void
+Process::SetFlow(const TaskFlow& flow)
+{
+    auto onHost = flow;
+    onHost.work = GetCoreTime(flow.work); // variations average out
+    m_host->m_scheduler->SetFlow(*m_queue, onHost);
+}
+
+Time
+Process::GetFlowBacklog() const
+{
+    const Time backlog = m_queue->fluid ? m_queue->fluid->GetBacklog(Simulator::Now()) : Time();
+    return backlog.IsZero() ? backlog : ScaleTime(backlog, m_host->m_speed / m_costFactor);
+}
+
+void
 Process::Kill()
 {
+    if (m_queue->fluid)
+    {
+        m_queue->fluid->Clear(Simulator::Now());
+    }
     m_queue->Kill();
 }
 

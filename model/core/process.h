@@ -21,6 +21,7 @@ namespace iotledger
 {
 
 class RunQueue;
+struct TaskFlow;
 
 /**
  * @ingroup iot-ledger
@@ -84,6 +85,13 @@ class Process : public Executor
      * @param duration of one of the tasks @param tasks how many it stands for, at least 1
      */
     void SubmitMerged(Time duration, double tasks, Task done);
+
+    /// Replaces the work that the process does as a fluid (FluidQueue). It counts as busy time, but
+    /// not among the running tasks or the host's busy cores. Internal.
+    void SetFlow(const TaskFlow& flow);
+
+    /// @return the work of those flows that is not done, in the terms of their own. Internal.
+    Time GetFlowBacklog() const;
 
     /// Ends the process as SIGKILL does: no submitted task calls back. A running task still holds
     /// its core until it ends or, with fair scheduling, its slice does. The process takes new tasks

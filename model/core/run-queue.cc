@@ -15,6 +15,29 @@ namespace ns3
 namespace iotledger
 {
 
+void
+RunQueue::SetFlow(Time now, const TaskFlow& flow)
+{
+    fluid->SetFlow(now, flow, {wakeUpCost + sleepCost, coldCost, coldAfter});
+    const Time busy = fluid->GetBusyTime(now);
+    m_untilCollection -= busy - std::exchange(m_fluidCounted, busy);
+}
+
+Time
+RunQueue::TakeFluidBacklog(Time now, const Work& task)
+{
+    if (task.queued < m_fluidTaken.GetTimeStep())
+    {
+        return {};
+    }
+    m_fluidTaken = now;
+    // It gets the turn of one goroutine (Go 1.19, runtime/proc.go, forcePreemptNS).
+    const Time taken = fluid->TakeBacklog(now, MilliSeconds(10));
+    m_untilCollection -= taken;
+    starts += fluid->CountTasks(taken);
+    return taken;
+}
+
 bool
 RunQueue::Collect(Work& work)
 {

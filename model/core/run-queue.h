@@ -8,6 +8,7 @@
 #define RUN_QUEUE_H
 
 #include "ns3/executor.h"
+#include "ns3/fluid-queue.h"
 #include "ns3/nstime.h"
 #include "ns3/scale-time.h"
 #include "ns3/simple-ref-count.h"
@@ -16,6 +17,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <utility>
 
@@ -77,6 +79,11 @@ class RunQueue : public SimpleRefCount<RunQueue>
     std::optional<uint32_t> owner;
     bool isStopped{false}; //!< its owner is frozen, and dispatches it when it is thawed
 
+    std::unique_ptr<FluidQueue> fluid; //!< null until the process gets a TaskFlow
+
+    /// Gives the fluid its next flow, and counts the last one towards the next collection.
+    void SetFlow(Time now, const TaskFlow& flow);
+
     bool HasWork() const
     {
         return !waiting.empty() || !returning.empty();
@@ -106,9 +113,15 @@ class RunQueue : public SimpleRefCount<RunQueue>
     /// @return the line whose first task is the next to run; at least one line must not be empty.
     std::deque<Work>& GetNextLine()
     {
-        const bool isNew = waiting.empty() || waiting.front().kind == Work::Kind::NEW_TASK;
-        const bool isReturn = waiting.empty() || (isNew && starts + 1 >= returnEvery);
-        return isReturn && !returning.empty() ? returning : waiting;
+        if (waiting.empty() || returning.empty())
+        {
+            return returning.empty() ? waiting : returning;
+        }
+        // New tasks of the fluid stand ahead of one that was preempted.
+        const auto& next = waiting.front();
+        const bool isPreempted = next.kind == Work::Kind::TASK && !next.begun;
+        const bool isNew = next.kind == Work::Kind::NEW_TASK || (fluid && isPreempted);
+        return isNew && starts + 1 >= returnEvery ? returning : waiting;
     }
 
     /// @return [core-time] by how much a task takes longer because it wakes the process.
@@ -120,8 +133,15 @@ class RunQueue : public SimpleRefCount<RunQueue>
                               ? wakeUpCost
                               : TimeStep(std::llround(busyWakeUpShare * wakeUpCost.GetTimeStep()));
         const bool isCold = now - m_stopped > ScaleTime(coldAfter, tasks);
-        return ScaleTime(isCold ? cost + coldCost : cost, tasks) + ScaleTime(sleepCost, tasks - 1);
+        const double chanceAsleep = fluid ? fluid->GetChanceAsleep(now) : 1;
+        const double chanceCold = fluid ? fluid->GetChanceCold(now) : 1;
+        const Time each = isCold ? cost + ScaleTime(coldCost, chanceCold) : cost;
+        return ScaleTime(each, tasks * chanceAsleep) + ScaleTime(sleepCost, tasks - 1);
     }
+
+    /// @return [core-time] the part of the fluid's backlog that runs ahead of @p task, which is
+    /// about to get a thread. Tasks that wait together wait for one such part.
+    Time TakeFluidBacklog(Time now, const Work& task);
 
     /// Has @p work, which is about to start, assist the collection under way or count towards the
     /// next. @return whether a collection begins.
@@ -153,12 +173,15 @@ class RunQueue : public SimpleRefCount<RunQueue>
     /// @return [core-time] used until now, with the elapsed part of current runs.
     Time GetBusyTime(Time now) const
     {
-        return m_ran + now * static_cast<int64_t>(running) - m_starts;
+        const Time ofFluid = fluid ? fluid->GetBusyTime(now) : Time();
+        return m_ran + now * static_cast<int64_t>(running) - m_starts + ofFluid;
     }
 
   private:
     Time m_collectionLeft;  //!< [core-time]
     Time m_untilCollection; //!< [core-time] of tasks
+    Time m_fluidCounted;    //!< [core-time] of the fluid that m_untilCollection includes
+    Time m_fluidTaken;      //!< when a task last took from its backlog
     bool m_isDrawn{false};  //!< whether m_untilCollection has been drawn
     Time m_ran;             //!< [core-time] of runs that have ended
     Time m_stopped;         //!< when a run last ended

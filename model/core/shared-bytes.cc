@@ -82,10 +82,30 @@ SharedBytes::Join(const SharedBytes& rest) const
     {
         return IsEmpty() ? rest : *this;
     }
+    if (IsContinuedBy(rest))
+    {
+        SharedBytes whole = *this;
+        whole.m_headSize += rest.m_headSize;
+        whole.m_zeroTail = rest.m_zeroTail;
+        return whole;
+    }
     SharedBytes result;
     result.m_zeroTail = GetSize() + rest.GetSize();
     result.m_storage = Holder<Joined>::Make({*this, rest});
     return result;
+}
+
+SharedBytes
+SharedBytes::GetFirstPiece() const
+{
+    return IsJoined() ? GetJoined().first.GetFirstPiece() : *this;
+}
+
+bool
+SharedBytes::IsContinuedBy(const SharedBytes& rest) const
+{
+    return m_headSize > 0 && m_zeroTail == 0 && m_storage == rest.m_storage &&
+           m_head + m_headSize == rest.m_head;
 }
 
 uint8_t
@@ -181,7 +201,14 @@ SharedBytes::SliceUnstored(uint64_t offset, uint64_t length) const
 void
 SharedBytes::CopyTo(uint8_t* out) const
 {
-    std::fill_n(std::copy_n(GetHead(), GetHeadSize(), out), GetZeroTail(), 0);
+    if (IsJoined())
+    {
+        const auto& [first, second] = GetJoined();
+        first.CopyTo(out);
+        second.CopyTo(out + first.GetSize());
+        return;
+    }
+    std::fill_n(std::copy_n(m_head, m_headSize, out), m_zeroTail, 0);
 }
 
 std::vector<uint8_t>

@@ -61,6 +61,12 @@ class SharedBytes
     /// @return these bytes followed by @p rest, whose storage they share.
     SharedBytes Join(const SharedBytes& rest) const;
 
+    /// @return the first of the strings that were joined to this one; all of it if there are none.
+    SharedBytes GetFirstPiece() const;
+
+    /// @return whether @p rest is the next slice of the same storage. Joining it restores one slice.
+    bool IsContinuedBy(const SharedBytes& rest) const;
+
     uint64_t GetSize() const;
     bool IsEmpty() const;
 

@@ -52,9 +52,7 @@ MessageAssembler::Add(const SharedBytes& bytes)
     if (m_head.empty() && m_size == 0 && !m_malformed && !bytes.IsEmpty())
     {
         // Most pieces are one whole message, which then keeps their storage.
-        const auto start = bytes.Slice(0, m_framing->GetHeaderLimit());
-        const auto extent = m_framing->Measure(start.GetHead(), start.GetHeadSize());
-        if (extent.verdict == MessageFraming::Verdict::KNOWN && extent.size == bytes.GetSize())
+        if (m_framing->IsOneMessage(bytes))
         {
             m_messages.push_back(bytes);
             return;

@@ -31,10 +31,12 @@ VerifySignatures(const std::vector<SignedBytes>& signatures,
 {
     VerifiedSignatures found;
     auto& signers = found.signers;
+    signers.reserve(signatures.size());
     for (const auto& claimed : signatures)
     {
         MspJudgement judgement;
-        const auto identity = msps.Deserialize(claimed.identity, MspManager::NO_TIME, &judgement);
+        const auto identity =
+            msps.Deserialize(claimed.identity, MspManager::NO_TIME, &judgement, claimed.findings);
         cost += MspManager::DrawCost(judgement, crypto);
         const auto isKnown = [&identity](const auto& signer) { return *signer == *identity; };
         if (!identity || std::any_of(signers.begin(), signers.end(), isKnown))
@@ -42,7 +44,7 @@ VerifySignatures(const std::vector<SignedBytes>& signatures,
             continue;
         }
         const auto verified =
-            MspManager::Verify(*identity, claimed.data, claimed.signature, crypto);
+            MspManager::Verify(*identity, claimed.data, claimed.signature, crypto, claimed.findings);
         found.cost += verified.cost;
         if (verified.value)
         {

@@ -17,12 +17,14 @@ namespace ns3
 namespace iotledger
 {
 
-/// A signature over bytes, and the identity that is said to have made it. Internal.
+/// A signature over bytes, and the identity that is said to have made it. Its bytes must not
+/// change once it has been verified. Internal.
 struct SignedBytes
 {
     SharedBytes identity; //!< SerializedIdentity
     SharedBytes data;
     SharedBytes signature;
+    mutable MspManager::Findings findings{}; //!< for the other nodes that share this object
 };
 
 /// Signatures that have been verified once. Internal.

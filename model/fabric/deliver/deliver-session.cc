@@ -13,6 +13,7 @@
 #include "ns3/fabric-message.h"
 #include "ns3/ordered-envelope.h"
 #include "ns3/protobuf-coding.h"
+#include "ns3/result-cache.h"
 
 #include <cmath>
 #include <utility>
@@ -114,7 +115,16 @@ DeliverSession::Continue()
 SharedBytes
 DeliverSession::MakeResponse(const SharedBytes& block)
 {
-    return JoinProtoBytes({}, fabric::DeliverResponse::kBlockFieldNumber, block);
+    // A response that is stored in one piece reaches all its receivers without a copy.
+    constexpr std::size_t LIMIT = 8 << 20; // [B] blocks that peers get at about the same time
+    static ResultCache<SharedBytes> responses(LIMIT);
+    if (const auto* known = responses.Find(block))
+    {
+        return *known;
+    }
+    const auto response = JoinProtoBytes({}, fabric::DeliverResponse::kBlockFieldNumber, block);
+    response.GetHead(); // gathers the pieces
+    return responses.Keep(block, response);
 }
 
 SharedBytes

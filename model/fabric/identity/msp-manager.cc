@@ -190,12 +190,31 @@ MspManager::Organizations::Judge(const SharedBytes& serialized) const
 MspManager::Identity
 MspManager::Deserialize(const SharedBytes& serialized, int64_t epoch, MspJudgement* judgement)
 {
-    auto [identity, verdict, cacheKey] = m_organizations->Find(serialized);
+    Findings findings;
+    return Deserialize(serialized, epoch, judgement, findings);
+}
+
+MspManager::Identity
+MspManager::Deserialize(const SharedBytes& serialized,
+                        int64_t epoch,
+                        MspJudgement* judgement,
+                        Findings& findings)
+{
+    if (findings.m_judge != m_organizations)
+    {
+        auto judged = m_organizations->Find(serialized);
+        findings.m_judge = m_organizations;
+        findings.m_identity = std::move(judged.identity);
+        findings.m_verdict = judged.verdict;
+        findings.m_cacheKey = std::move(judged.cacheKey);
+    }
+    auto identity = findings.m_identity;
+    auto verdict = findings.m_verdict;
     bool isCached = false;
     if (identity)
     {
         auto& cache = m_caches.try_emplace(identity->GetMspId(), CACHE_SIZE).first->second;
-        isCached = cache.Touch(cacheKey);
+        isCached = cache.Touch(findings.m_cacheKey);
     }
     if (identity && epoch != NO_TIME && epoch >= identity->GetNotAfter())
     {
@@ -242,6 +261,24 @@ MspManager::Verify(const FabricIdentity& identity,
     const bool isRight = IsRightSignature(publicKey, data, signature, verified.value, crypto);
     verdicts.Keep(signature, {publicKey, data, crypto.IsModelled(), isRight}, data.GetSize());
     return {isRight, verified.cost};
+}
+
+Costed<bool>
+MspManager::Verify(const FabricIdentity& identity,
+                   const SharedBytes& data,
+                   const SharedBytes& signature,
+                   Crypto& crypto,
+                   Findings& findings)
+{
+    if (findings.m_isRight && findings.m_isModelled == crypto.IsModelled())
+    {
+        return {*findings.m_isRight,
+                crypto.DrawSignatureCost(CryptoOperation::ECDSA_P256_VERIFY, data.GetSize())};
+    }
+    auto verified = Verify(identity, data, signature, crypto);
+    findings.m_isRight = verified.value;
+    findings.m_isModelled = crypto.IsModelled();
+    return verified;
 }
 
 SecondChanceCache::SecondChanceCache(std::size_t size)

@@ -16,6 +16,7 @@
 #include <limits>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -94,8 +95,24 @@ struct MspJudgement
  */
 class MspManager
 {
+    class Organizations;
+
   public:
     using Identity = std::shared_ptr<const FabricIdentity>;
+
+    /// What the last node found out about one signature and its identity. It must always be passed
+    /// with the same bytes. No verdict or cost depends on it. Internal.
+    class Findings
+    {
+        friend class MspManager;
+
+        std::shared_ptr<const Organizations> m_judge; //!< of the identity; null: none has judged it
+        Identity m_identity; //!< null unless valid
+        MspVerdict m_verdict{MspVerdict::MALFORMED};
+        std::string m_cacheKey;
+        std::optional<bool> m_isRight; //!< the signature; none: it has not been verified
+        bool m_isModelled{false};      //!< the execution that verified it
+    };
 
     /// Passed in place of a time when expiry does not matter.
     static constexpr int64_t NO_TIME = std::numeric_limits<int64_t>::min();
@@ -117,6 +134,12 @@ class MspManager
                          int64_t epoch,
                          MspJudgement* judgement = nullptr);
 
+    /// The same for an identity that many nodes judge. @p findings spare them the search for it.
+    Identity Deserialize(const SharedBytes& serialized,
+                         int64_t epoch,
+                         MspJudgement* judgement,
+                         Findings& findings);
+
     /// @return the CPU time that @p judgement took: one draw of CryptoOperation::X509_VERIFY, or
     /// zero if the identity was cached or no certificate was verified.
     static Time DrawCost(const MspJudgement& judgement, Crypto& crypto);
@@ -128,12 +151,17 @@ class MspManager
                                const SharedBytes& signature,
                                Crypto& crypto);
 
+    /// The same for a signature that many nodes verify. @p findings spare them the search for it.
+    static Costed<bool> Verify(const FabricIdentity& identity,
+                               const SharedBytes& data,
+                               const SharedBytes& signature,
+                               Crypto& crypto,
+                               Findings& findings);
+
     /// @return whether the channel has an organisation with this MSP.
     bool HasMsp(const std::string& mspId) const;
 
   private:
-    class Organizations;
-
     std::shared_ptr<Organizations> m_organizations;    //!< shared by the nodes that have the same
     std::map<std::string, SecondChanceCache> m_caches; //!< by MSP; what they hold costs no time
 };

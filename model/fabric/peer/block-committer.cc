@@ -91,7 +91,7 @@ BlockCommitter::Validate(const SharedBytes& bytes)
     m_stageBegan = Simulator::Now();
     m_bytes = bytes.GetSize();
     m_transactions = m_block->Get().data().data_size();
-    m_validator.Validate(m_block->Get(), [this](const std::vector<uint8_t>& codes) {
+    m_validator.Validate(*m_block, [this](const std::vector<uint8_t>& codes) {
         if (const auto& failure = m_validator.GetFailure())
         {
             Halt(m_block->GetNumber(), failure->cause, failure->detail);

@@ -9,6 +9,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/decoded-block.h"
 #include "ns3/fabric-proposal.h"
 #include "ns3/scale-time.h"
 
@@ -28,13 +29,14 @@ BlockValidator::BlockValidator(const PeerRuntime& runtime, PeerChannel& channel)
 }
 
 void
-BlockValidator::Validate(const fabric::Block& block, Done done)
+BlockValidator::Validate(const DecodedBlock& block, Done done)
 {
-    m_block = &block;
+    m_block = &block.Get();
+    m_checked = CheckBlock(block);
     m_done = std::move(done);
     m_privateWriters.clear();
     m_configFailure.reset();
-    m_codes.assign(block.data().data_size(), fabric::NOT_VALIDATED);
+    m_codes.assign(m_checked->size(), fabric::NOT_VALIDATED);
     const auto& costs = m_runtime.costs;
     m_runtime.Run(ScaleTime(costs.validateBlock, costs.validationFactor),
                   [this] { StartWorkers(); });
@@ -80,7 +82,7 @@ BlockValidator::StartWorker(int first, int end)
     for (int index = first; index < end; index++)
     {
         const auto& envelope = m_block->data().data(index);
-        const auto checked = CheckTransaction(envelope);
+        const auto& checked = (*m_checked)[index];
         if (!checked->collections.empty())
         {
             m_privateWriters[index] = checked;

@@ -50,7 +50,7 @@ class BlockValidator
 
     /// Validates a block, one at a time. @param block must live until @p done, which the event loop
     /// calls
-    void Validate(const fabric::Block& block, Done done);
+    void Validate(const DecodedBlock& block, Done done);
 
     /// @return why the last block has no verdicts, if so
     const std::optional<ValidationFailure>& GetFailure() const;
@@ -75,6 +75,7 @@ class BlockValidator
     PeerChannel& m_channel;
     EndorsementValidator m_endorsements;
     const fabric::Block* m_block{nullptr};
+    std::shared_ptr<const CheckedBlock> m_checked;
     Done m_done;
     std::vector<uint8_t> m_codes;
     std::map<uint32_t, std::shared_ptr<const CheckedTransaction>> m_privateWriters;

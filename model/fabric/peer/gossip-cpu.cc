@@ -9,6 +9,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/direct-simulator.h"
+#include "ns3/scale-time.h"
 
 #include <algorithm>
 #include <utility>
@@ -57,15 +58,26 @@ GossipCpu::Count(Time cost)
 }
 
 void
-GossipCpu::SetPutOff(Time cost)
+GossipCpu::RunAsFluid(const TaskFlow& flow)
 {
-    m_putOff = cost;
+    Count(flow.work);
+    m_flow = flow;
+    m_flowEnd = GetNow() + flow.period;
+    m_runtime.environment.process->SetFlow(flow);
 }
 
 GossipUsage
 GossipCpu::GetUsage() const
 {
-    return {m_usage.cpu, m_usage.thread, m_usage.backlog + m_putOff};
+    const auto& process = *m_runtime.environment.process;
+    const Time waiting = process.GetFlowBacklog();
+    Time coming;
+    if (const Time left = m_flowEnd - GetNow(); left.IsStrictlyPositive())
+    {
+        coming = ScaleTime(m_flow.work, left.GetDouble() / m_flow.period.GetDouble());
+    }
+    const auto cores = static_cast<int64_t>(process.GetHost()->GetCores());
+    return {m_usage.cpu - waiting - coming, m_usage.thread, m_usage.backlog + waiting / cores};
 }
 
 } // namespace iotledger

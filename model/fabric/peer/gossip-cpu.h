@@ -8,6 +8,7 @@
 #define GOSSIP_CPU_H
 
 #include "ns3/fabric-peer-settings.h"
+#include "ns3/fluid-queue.h"
 #include "ns3/strand.h"
 
 #include <functional>
@@ -40,15 +41,17 @@ class GossipCpu
     void RunInTurn(Time cost, std::function<void()> done); //!< on the one thread
     void Count(Time cost);                                 //!< work that the caller runs itself
 
-    void SetPutOff(Time cost); //!< the work for each core that the caller has yet to run
+    /// Runs @p flow as a fluid. The period of the last one must be over.
+    void RunAsFluid(const TaskFlow& flow);
 
     GossipUsage GetUsage() const;
 
   private:
     const PeerRuntime& m_runtime;
     Ptr<Strand> m_thread;
-    GossipUsage m_usage; //!< without the work that is put off
-    Time m_putOff;
+    GossipUsage m_usage; //!< with all the fluid's work as done
+    TaskFlow m_flow;     //!< the last one
+    Time m_flowEnd;
     Time m_finished; //!< when the thread's last task ended
 };
 

@@ -16,7 +16,6 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
-#include <vector>
 
 namespace ns3
 {
@@ -26,7 +25,8 @@ namespace iotledger
 namespace
 {
 
-constexpr double LOAD_TICK = 0.1; //!< [s]
+/// [s] Our choice. Longer ticks cost less to simulate, but send the bytes in larger bursts.
+constexpr double LOAD_TICK = 0.25;
 
 /// Bytes go to this many peers in turn. These are evenly spaced in the list of peers, so that about
 /// as many bytes cross between sites as with random peers.
@@ -73,10 +73,9 @@ GossipLoad::Tick()
     SendBytes(work);
     m_owed.Add(work, 1);
     m_serial += DrawSerialCost(work);
-    const bool hasKeptUp = m_finished >= std::exchange(m_due, m_submitted);
-    if (hasKeptUp && m_batch.times.empty())
+    if (m_owed.receptions >= 1)
     {
-        PlanTasks();
+        Charge(std::exchange(m_owed, {}));
     }
 }
 
@@ -127,74 +126,31 @@ GossipLoad::SendBytes(const GossipWork& work)
 }
 
 void
-GossipLoad::PlanTasks()
+GossipLoad::Charge(const GossipWork& work)
 {
-    if (m_owed.receptions < 1)
-    {
-        return;
-    }
-    const auto& host = *m_runtime.environment.process->GetHost();
-    Time cost = DrawParallelCost(m_owed);
-    const double capacity = LOAD_TICK * host.GetCores();
-    const double share = std::min(1.0, capacity / host.GetCoreTime(cost).GetSeconds());
-    GossipWork work;
-    work.Add(m_owed, share);
-    m_owed.Add(work, -1);
-    m_cpu.SetPutOff(ScaleTime(cost, (1 - share) / host.GetCores()));
-    cost = ScaleTime(cost, share);
-    m_cpu.Count(cost);
-
-    const auto round = [this](double number) { // at random, so that the mean is kept
-        return std::max<uint32_t>(1, static_cast<uint32_t>(number + m_runtime.DrawShare()));
-    };
-    const double merged = std::max(1.0, work.receptions / (MOST_TASKS * LOAD_TICK));
-    const uint32_t tasks = round(work.receptions / merged);
-    std::vector<double> centers(std::min(round(work.messages / merged), tasks));
-    for (auto& center : centers)
-    {
-        center = m_runtime.DrawShare() * LOAD_TICK;
-    }
-    m_batch.each = ScaleTime(cost, 1 / (merged * tasks));
-    m_batch.merged = merged;
-    const double scale = merged * GetSpreadScale();
-    for (uint32_t task = 0; task < tasks; ++task)
-    {
-        const double center = centers[m_runtime.Draw(static_cast<uint32_t>(centers.size()))];
-        const double quantile = m_runtime.DrawShare();
-        const double time = center + scale * std::log(quantile / (1 - quantile));
-        const double inTick = time - LOAD_TICK * std::floor(time / LOAD_TICK);
-        m_batch.times.push_back(GetNow() + NanoSeconds(static_cast<int64_t>(inTick * 1e9)));
-    }
-    std::sort(m_batch.times.rbegin(), m_batch.times.rend());
-    m_submitted += tasks;
-    AwaitArrival();
+    const Time cost = DrawParallelCost(work);
+    const Time ofCopy = ScaleTime(cost, 1 / work.receptions);
+    TaskFlow flow;
+    flow.period = Seconds(LOAD_TICK);
+    flow.work = cost - ofCopy;
+    flow.bunches = std::max(work.messages - 1, 0.0); // the real task has the wake-up of one
+    flow.tasks = work.receptions * flow.bunches / (flow.bunches + 1);
+    flow.deviation = GetArrivalDeviation();
+    m_cpu.RunAsFluid(flow);
+    RunCopy(ofCopy);
 }
 
 void
-GossipLoad::AwaitArrival()
+GossipLoad::RunCopy(Time cost)
 {
-    const Time delay = std::max(m_batch.times.back() - GetNow(), Time()); // a freeze makes it late
-    ScheduleTask(delay, m_runtime.Guard([this] { HandleArrival(); }));
-}
-
-void
-GossipLoad::HandleArrival()
-{
-    const double merged = m_batch.merged;
-    const auto finish = m_runtime.Guard([this, merged, began = DirectSimulator::GetSteps()] {
-        ++m_finished;
-        m_stays += static_cast<double>(DirectSimulator::GetSteps() - began) / merged;
+    m_cpu.Run(cost, [this, began = GetNow()] {
+        ++m_copies;
+        m_stays += GetNow() - began;
         if (m_serial.IsStrictlyPositive()) // as after a real copy, the process is awake
         {
             m_cpu.RunInTurn(std::exchange(m_serial, Time()), [] {});
         }
     });
-    m_runtime.environment.process->SubmitMerged(m_batch.each, merged, finish);
-    m_batch.times.pop_back();
-    if (!m_batch.times.empty())
-    {
-        AwaitArrival();
-    }
 }
 
 Time
@@ -234,13 +190,11 @@ GossipLoad::DrawChecksCost(double signatures, double certificates) const
     return cost;
 }
 
-double
-GossipLoad::GetSpreadScale() const
+Time
+GossipLoad::GetArrivalDeviation() const
 {
-    constexpr double DEVIATION = 1.8138; // of the logistic distribution with scale 1: π / √3
-    const double stay = m_finished == 0 ? 0 : m_stays / static_cast<double>(m_finished);
-    const double hop = (m_comm.GetDelay() + TimeStep(std::llround(stay))).GetSeconds();
-    return hop * m_hopDeviation / DEVIATION;
+    const Time stay = m_copies == 0 ? Time() : m_stays / static_cast<int64_t>(m_copies);
+    return ScaleTime(m_comm.GetDelay() + stay, m_hopDeviation);
 }
 
 } // namespace iotledger

@@ -137,15 +137,18 @@ PeerChannel::Verify(const SignedBytes& claimed, int64_t epoch)
     auto& crypto = *m_runtime.environment.crypto;
     MspJudgement judgement;
     Verdict verdict;
-    verdict.identity = m_msps.Deserialize(claimed.identity, epoch, &judgement);
+    verdict.identity = m_msps.Deserialize(claimed.identity, epoch, &judgement, claimed.findings);
     verdict.cost = MspManager::DrawCost(judgement, crypto);
     if (!verdict.identity)
     {
         verdict.error = iotledger::DescribeRefusal(judgement.verdict, claimed.identity, GetName());
         return verdict;
     }
-    const auto signature =
-        MspManager::Verify(*verdict.identity, claimed.data, claimed.signature, crypto);
+    const auto signature = MspManager::Verify(*verdict.identity,
+                                              claimed.data,
+                                              claimed.signature,
+                                              crypto,
+                                              claimed.findings);
     verdict.cost += signature.cost;
     verdict.signatureCost = signature.cost;
     if (!signature.value)

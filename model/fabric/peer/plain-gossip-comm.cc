@@ -167,12 +167,7 @@ PlainGossipComm::SendFiller(uint32_t place, uint64_t bytes)
 Time
 PlainGossipComm::GetDelay() const
 {
-    Time sum;
-    for (const auto& [place, delay] : m_delays)
-    {
-        sum += delay;
-    }
-    return m_delays.empty() ? Time() : sum / static_cast<int64_t>(m_delays.size());
+    return m_delays.empty() ? Time() : m_delaySum / static_cast<int64_t>(m_delays.size());
 }
 
 PlainGossipComm::Link&
@@ -205,8 +200,12 @@ PlainGossipComm::Receive(const SharedBytes& message, const std::shared_ptr<Gossi
     const auto envelope = message.Slice(PLAIN_HEADER + padding);
     if (envelope.IsEmpty())
     {
-        Time& shortest = m_delays.try_emplace(place, Time::Max()).first->second;
-        shortest = std::min(shortest, Simulator::Now() - sent);
+        const Time delay = Simulator::Now() - sent;
+        const auto [shortest, isNew] = m_delays.try_emplace(place);
+        if (isNew || delay < shortest->second)
+        {
+            m_delaySum += delay - std::exchange(shortest->second, delay);
+        }
         return;
     }
     const auto& sender = m_roster.GetEntry(place);

@@ -87,6 +87,7 @@ class PlainGossipComm : public GossipComm
     std::map<uint64_t, Ptr<MessageChannel>> m_accepted; //!< by number
     uint64_t m_accepts{0};
     std::map<uint32_t, Time> m_delays; //!< the shortest of a filler, by the place of its sender
+    Time m_delaySum;                   //!< of these
 };
 
 } // namespace iotledger

@@ -9,6 +9,7 @@
 #include "fabric-rwset.pb.h"
 
 #include "ns3/block-hash.h"
+#include "ns3/decoded-block.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-proposal.h"
 #include "ns3/result-cache.h"
@@ -284,6 +285,23 @@ CheckTransaction(const std::string& envelope)
                  : transactions.Keep(
                        envelope,
                        std::make_shared<const CheckedTransaction>(CheckEnvelope(envelope)));
+}
+
+std::shared_ptr<const CheckedBlock>
+CheckBlock(const DecodedBlock& block)
+{
+    constexpr std::size_t LIMIT = 16 << 20; // [B] blocks that peers get at about the same time
+    static ResultCache<std::shared_ptr<const CheckedBlock>> blocks(LIMIT);
+    if (const auto* known = blocks.Find(block.GetBytes()))
+    {
+        return *known;
+    }
+    auto checked = std::make_shared<CheckedBlock>();
+    for (const auto& envelope : block.Get().data().data())
+    {
+        checked->push_back(CheckTransaction(envelope));
+    }
+    return blocks.Keep(block.GetBytes(), checked);
 }
 
 } // namespace iotledger

@@ -23,6 +23,8 @@ namespace ns3
 namespace iotledger
 {
 
+class DecodedBlock;
+
 /**
  * @brief The parts of a block's envelope that its validation needs. Internal.
  *
@@ -67,6 +69,11 @@ struct CheckedTransaction
 
 /// @return what is kept for the other peers, which get the same block.
 std::shared_ptr<const CheckedTransaction> CheckTransaction(const std::string& envelope);
+
+using CheckedBlock = std::vector<std::shared_ptr<const CheckedTransaction>>;
+
+/// @return the same for each envelope of @p block, which comes from DecodedBlock::Share.
+std::shared_ptr<const CheckedBlock> CheckBlock(const DecodedBlock& block);
 
 } // namespace iotledger
 } // namespace ns3

@@ -129,9 +129,14 @@ ShimStream::Flush()
 {
     do
     {
-        if (m_frames.empty() && !m_session.Pull(m_frames, SOCKET_PIECE))
+        if (m_frames.empty())
         {
-            throw ProgramError(NOT_GRPC);
+            FrameBatch batch;
+            if (!m_session.Pull(batch, SOCKET_PIECE))
+            {
+                throw ProgramError(NOT_GRPC);
+            }
+            m_frames = batch.Take().ToVector();
         }
         if (m_frames.empty())
         {
@@ -225,11 +230,11 @@ ShimStream::EndHeaders(int32_t stream, bool endsStream)
 }
 
 void
-ShimStream::AddData(int32_t stream, const uint8_t* data, std::size_t size)
+ShimStream::AddData(int32_t stream, const SharedBytes& data)
 {
     if (stream == m_stream)
     {
-        m_reader.Add(data, size);
+        m_reader.Add(data);
     }
 }
 
@@ -280,9 +285,9 @@ ShimStream::Offer(int32_t /* stream */, std::size_t size)
 }
 
 void
-ShimStream::Take(int32_t /* stream */, uint8_t* out, std::size_t size)
+ShimStream::Take(int32_t /* stream */, FrameBatch& out, std::size_t size)
 {
-    std::copy_n(m_messages.data() + m_taken, size, out);
+    out.Copy(m_messages.data() + m_taken, size);
     m_taken += size;
     if (m_taken == m_messages.size())
     {

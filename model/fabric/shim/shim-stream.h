@@ -65,7 +65,7 @@ class ShimStream : private Http2Observer
     void BeginHeaders(int32_t stream) override;
     void AddHeader(int32_t stream, std::string_view name, std::string_view value) override;
     void EndHeaders(int32_t stream, bool endsStream) override;
-    void AddData(int32_t stream, const uint8_t* data, std::size_t size) override;
+    void AddData(int32_t stream, const SharedBytes& data) override;
     void EndData(int32_t stream, std::size_t size, bool endsStream) override;
     void CloseStream(int32_t stream, uint32_t errorCode) override;
     void ReceivePing() override;
@@ -73,7 +73,7 @@ class ShimStream : private Http2Observer
     void ReceiveSettings() override;
     void ReceiveGoAway(uint32_t errorCode) override;
     Supply Offer(int32_t stream, std::size_t size) override;
-    void Take(int32_t stream, uint8_t* out, std::size_t size) override;
+    void Take(int32_t stream, FrameBatch& out, std::size_t size) override;
 
     LoopbackSocket m_socket;
     bool m_isDialed;

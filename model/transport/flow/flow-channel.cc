@@ -1076,10 +1076,7 @@ FlowChannel::Take(const SharedBytes& message)
     }
     if (!m_assembler)
     {
-        // The head of the whole would be a copy of a payload that all its receivers share.
-        const auto start = message.Slice(0, m_framing->GetHeaderLimit());
-        const auto extent = m_framing->Measure(start.GetHead(), start.GetHeadSize());
-        if (extent.verdict == MessageFraming::Verdict::KNOWN && extent.size == message.GetSize())
+        if (m_framing->IsOneMessage(message))
         {
             if (m_received)
             {

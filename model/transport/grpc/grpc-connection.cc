@@ -338,16 +338,16 @@ GrpcConnection::EndHeaders(int32_t id, bool endsStream)
 }
 
 void
-GrpcConnection::AddData(int32_t id, const uint8_t* data, std::size_t size)
+GrpcConnection::AddData(int32_t id, const SharedBytes& data)
 {
     m_isWithinData = true;
     if (const auto stream = Find(id))
     {
         if (auto* causes = CauseObserver::Get())
         {
-            causes->Write(&stream->m_reader, size);
+            causes->Write(&stream->m_reader, data.GetSize());
         }
-        stream->m_reader.Add(data, size);
+        stream->m_reader.Add(data);
     }
 }
 
@@ -463,7 +463,7 @@ GrpcConnection::Offer(int32_t id, std::size_t size)
 }
 
 void
-GrpcConnection::Take(int32_t id, uint8_t* out, std::size_t size)
+GrpcConnection::Take(int32_t id, FrameBatch& out, std::size_t size)
 {
     const auto found = m_streams.find(id);
     NS_ASSERT_MSG(found != m_streams.end(), "stream " << id << " is gone while it sends");
@@ -536,13 +536,13 @@ GrpcConnection::Flush()
     const auto channel = m_channel;
     while (goesOn && m_channel && channel->GetBacklog() < WRITE_BUFFER)
     {
-        std::vector<uint8_t> batch;
+        FrameBatch batch;
         goesOn = m_session.Pull(batch, WRITE_BUFFER);
-        if (batch.empty())
+        if (batch.GetSize() == 0)
         {
             break;
         }
-        channel->Send(SharedBytes(std::move(batch)));
+        channel->Send(batch.Take());
     }
     m_isFlushing = false;
     m_isStalled = channel->GetBacklog() > 0;

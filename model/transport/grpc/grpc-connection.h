@@ -99,7 +99,7 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     void BeginHeaders(int32_t id) override;
     void AddHeader(int32_t id, std::string_view name, std::string_view value) override;
     void EndHeaders(int32_t id, bool endsStream) override;
-    void AddData(int32_t id, const uint8_t* data, std::size_t size) override;
+    void AddData(int32_t id, const SharedBytes& data) override;
     void EndData(int32_t id, std::size_t size, bool endsStream) override;
     void CloseStream(int32_t id, uint32_t errorCode) override;
     void ReceivePing() override;
@@ -107,7 +107,7 @@ class GrpcConnection : public SimpleRefCount<GrpcConnection>, private Http2Obser
     void ReceiveSettings() override;
     void ReceiveGoAway(uint32_t errorCode) override;
     Supply Offer(int32_t id, std::size_t size) override;
-    void Take(int32_t id, uint8_t* out, std::size_t size) override;
+    void Take(int32_t id, FrameBatch& out, std::size_t size) override;
 
     void HandleReceived(const SharedBytes& bytes);
     void HandleClosed(MessageChannel::CloseReason reason);

@@ -32,12 +32,18 @@ GrpcMessageReader::SetLimit(uint32_t maxSize)
 void
 GrpcMessageReader::Add(const uint8_t* data, std::size_t size)
 {
-    const uint8_t* const end = data + size;
-    while (m_fault == Fault::NONE && data < end)
+    Add(SharedBytes(std::vector<uint8_t>(data, data + size)));
+}
+
+void
+GrpcMessageReader::Add(const SharedBytes& bytes)
+{
+    uint64_t offset = 0;
+    while (m_fault == Fault::NONE && offset < bytes.GetSize())
     {
         if (m_prefixSize < GRPC_MESSAGE_PREFIX)
         {
-            m_prefix[m_prefixSize++] = *data++;
+            m_prefix[m_prefixSize++] = bytes[offset++];
             ++m_added;
             if (m_prefixSize < GRPC_MESSAGE_PREFIX)
             {
@@ -49,20 +55,38 @@ GrpcMessageReader::Add(const uint8_t* data, std::size_t size)
                 return;
             }
         }
-        const std::size_t part = std::min<std::size_t>(end - data, m_size - m_message.size());
-        if (m_message.size() + part > m_message.capacity())
-        {
-            m_message.reserve(std::min<uint64_t>(m_size, GROWTH * (m_message.size() + part)));
-        }
-        m_message.insert(m_message.end(), data, data + part);
-        data += part;
-        m_added += part;
-        if (m_message.size() == m_size)
+        const auto part = bytes.Slice(offset, m_size - GetPart());
+        AddToMessage(part);
+        offset += part.GetSize();
+        m_added += part.GetSize();
+        if (GetPart() == m_size)
         {
             m_wholeBytes += GRPC_MESSAGE_PREFIX + m_size;
-            m_messages.emplace_back(std::exchange(m_message, {}));
+            const SharedBytes copied(std::exchange(m_message, {}));
+            m_messages.push_back(copied.IsEmpty() ? std::exchange(m_shared, {}) : copied);
             m_prefixSize = 0;
         }
+    }
+}
+
+void
+GrpcMessageReader::AddToMessage(const SharedBytes& part)
+{
+    // A message in one part is copied, or it would keep the frames around it in memory.
+    const bool isFirstOfSeveral = GetPart() == 0 && part.GetSize() < m_size;
+    if (isFirstOfSeveral || m_shared.IsContinuedBy(part))
+    {
+        m_shared = m_shared.Join(part);
+        return;
+    }
+    if (const uint64_t needed = GetPart() + part.GetSize(); needed > m_message.capacity())
+    {
+        m_message.reserve(std::min<uint64_t>(m_size, GROWTH * needed));
+    }
+    for (const auto& piece : {std::exchange(m_shared, {}), part})
+    {
+        m_message.insert(m_message.end(), piece.GetHead(), piece.GetHead() + piece.GetHeadSize());
+        m_message.resize(m_message.size() + piece.GetZeroTail());
     }
 }
 
@@ -82,13 +106,13 @@ GrpcMessageReader::Next()
 uint64_t
 GrpcMessageReader::GetHeld() const
 {
-    return m_wholeBytes + m_prefixSize + m_message.size();
+    return m_wholeBytes + m_prefixSize + GetPart();
 }
 
 uint64_t
 GrpcMessageReader::GetPart() const
 {
-    return m_message.size();
+    return m_shared.GetSize() + m_message.size();
 }
 
 uint32_t

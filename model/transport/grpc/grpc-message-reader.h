@@ -54,6 +54,9 @@ class GrpcMessageReader
     /// Takes the next bytes of the stream. After a fault it ignores them.
     void Add(const uint8_t* data, std::size_t size);
 
+    /// The same. A message that comes as consecutive slices of one string keeps that storage.
+    void Add(const SharedBytes& bytes);
+
     /// @return the next whole message.
     std::optional<SharedBytes> Next();
 
@@ -70,12 +73,14 @@ class GrpcMessageReader
 
   private:
     void BeginMessage();
+    void AddToMessage(const SharedBytes& part);
 
     uint32_t m_limit{UINT32_MAX};
     std::array<uint8_t, GRPC_MESSAGE_PREFIX> m_prefix{};
     uint32_t m_prefixSize{0}; //!< [B] of m_prefix that have come
     uint32_t m_size{0};       //!< [B] of the current message
-    std::vector<uint8_t> m_message;
+    SharedBytes m_shared;           //!< the current message, while its parts are consecutive
+    std::vector<uint8_t> m_message; //!< the current message, otherwise
     std::list<SharedBytes> m_messages; //!< whole, not taken yet
     uint64_t m_wholeBytes{0};           //!< [B] of m_messages, with their prefixes
     std::vector<Begun> m_begun;

@@ -264,7 +264,7 @@ GrpcStream::Deliver()
 }
 
 void
-GrpcStream::TakeOutgoing(uint8_t* out, std::size_t size)
+GrpcStream::TakeOutgoing(FrameBatch& out, std::size_t size)
 {
     m_backlog -= size;
     while (size > 0)
@@ -279,15 +279,22 @@ GrpcStream::TakeOutgoing(uint8_t* out, std::size_t size)
                                                                   uint8_t(length >> 8),
                                                                   uint8_t(length)};
             const auto part = std::min<uint64_t>(size, prefix.size() - m_takenOfFirst);
-            out = std::copy_n(prefix.data() + m_takenOfFirst, part, out);
+            out.Copy(prefix.data() + m_takenOfFirst, part);
             m_takenOfFirst += part;
             size -= part;
         }
         const auto offset =
             m_takenOfFirst - std::min<uint64_t>(m_takenOfFirst, GRPC_MESSAGE_PREFIX);
         const auto part = std::min<uint64_t>(size, length - offset);
-        message.Slice(offset, part).CopyTo(out);
-        out += part;
+        constexpr uint64_t LONGEST_COPIED = 16384; // [B] one frame; only speed depends on it
+        if (length > LONGEST_COPIED)
+        {
+            out.Share(message.Slice(offset, part));
+        }
+        else
+        {
+            out.Copy(message.Slice(offset, part));
+        }
         m_takenOfFirst += part;
         size -= part;
         if (m_takenOfFirst == GRPC_MESSAGE_PREFIX + length)

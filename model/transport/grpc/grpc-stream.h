@@ -76,6 +76,7 @@ const char* GetGrpcCodeName(GrpcCode code);
 std::optional<GrpcCode> ParseGrpcCode(std::string_view text);
 
 class GrpcClient;
+class FrameBatch;
 class GrpcConnection;
 class MessageChannel;
 
@@ -146,7 +147,7 @@ class GrpcStream : public SimpleRefCount<GrpcStream>
     void Deliver();                        //!< hands over complete messages unless it is paused
 
     /// Moves @p size bytes of the queued messages, which have as many, to @p out.
-    void TakeOutgoing(uint8_t* out, std::size_t size);
+    void TakeOutgoing(FrameBatch& out, std::size_t size);
 
     std::string m_method;
     Time m_timeout;

@@ -122,7 +122,8 @@ struct Http2SessionCallbacks
                     size_t size,
                     void* user)
     {
-        Self(user).m_observer.AddData(stream, data, size);
+        const auto& in = Self(user).m_in; // the manual promises that the data lies in the input
+        Self(user).m_observer.AddData(stream, in.Slice(data - in.GetHead(), size));
         return 0;
     }
 
@@ -265,7 +266,7 @@ struct Http2SessionCallbacks
         constexpr std::size_t FRAME_HEADER = 9; // [B] RFC 9113, section 4.1
         auto& self = Self(user);
         auto& out = *self.m_out;
-        if (out.size() >= self.m_outLimit)
+        if (out.GetSize() >= self.m_outLimit)
         {
             if (self.m_turns)
             {
@@ -273,13 +274,8 @@ struct Http2SessionCallbacks
             }
             return NGHTTP2_ERR_WOULDBLOCK; // the next Pull gets the frame again
         }
-        if (size == MAX_FRAME) // more of its kind follow, and the last one may pass the limit
-        {
-            out.reserve(self.m_outLimit + FRAME_HEADER + size);
-        }
-        out.insert(out.end(), header, header + FRAME_HEADER);
-        out.resize(out.size() + size);
-        self.m_observer.Take(frame->hd.stream_id, out.data() + out.size() - size, size);
+        out.Copy(header, FRAME_HEADER);
+        self.m_observer.Take(frame->hd.stream_id, out, size);
         return 0;
     }
 
@@ -342,19 +338,20 @@ Http2Session::~Http2Session() = default;
 bool
 Http2Session::Receive(const SharedBytes& bytes)
 {
-    static const std::array<uint8_t, 4096> ZEROS{};
-    auto took = nghttp2_session_mem_recv(m_session.get(), bytes.GetHead(), bytes.GetHeadSize());
-    for (uint64_t rest = bytes.GetZeroTail(); took >= 0 && rest > 0;)
+    ssize_t took = 0;
+    for (auto rest = bytes; took >= 0 && !rest.IsEmpty();)
     {
-        const auto part = std::min<uint64_t>(rest, ZEROS.size());
-        took = nghttp2_session_mem_recv(m_session.get(), ZEROS.data(), part);
-        rest -= part;
+        const auto piece = rest.GetFirstPiece();
+        rest = rest.Slice(piece.GetSize());
+        m_in = piece.GetZeroTail() > 0 ? piece.Detach() : piece;
+        took = nghttp2_session_mem_recv(m_session.get(), m_in.GetHead(), m_in.GetHeadSize());
     }
+    m_in = {};
     return took >= 0;
 }
 
 bool
-Http2Session::Pull(std::vector<uint8_t>& out, std::size_t limit)
+Http2Session::Pull(FrameBatch& out, std::size_t limit)
 {
     m_out = &out;
     m_outLimit = limit;
@@ -365,9 +362,9 @@ Http2Session::Pull(std::vector<uint8_t>& out, std::size_t limit)
         size = nghttp2_session_mem_send(m_session.get(), &data);
         if (size > 0)
         {
-            out.insert(out.end(), data, data + size);
+            out.Copy(data, size);
         }
-    } while (size > 0 ? out.size() < limit : size == 0 && m_turns && GiveTurn());
+    } while (size > 0 ? out.GetSize() < limit : size == 0 && m_turns && GiveTurn());
     m_out = nullptr;
     return size >= 0;
 }

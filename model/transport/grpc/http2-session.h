@@ -10,6 +10,7 @@
 #include "http2-scheduler.h"
 
 #include "ns3/message-framing.h"
+#include "ns3/frame-batch.h"
 #include "ns3/shared-bytes.h"
 
 #include <array>
@@ -52,7 +53,7 @@ class Http2Observer
     virtual void BeginHeaders(int32_t stream) = 0;
     virtual void AddHeader(int32_t stream, std::string_view name, std::string_view value) = 0;
     virtual void EndHeaders(int32_t stream, bool endsStream) = 0;
-    virtual void AddData(int32_t stream, const uint8_t* data, std::size_t size) = 0;
+    virtual void AddData(int32_t stream, const SharedBytes& data) = 0;
     virtual void EndData(int32_t stream, std::size_t size, bool endsStream) = 0; //!< of one frame
     virtual void CloseStream(int32_t stream, uint32_t errorCode) = 0;
     virtual void ReceivePing() = 0;                        //!< the session answers it itself
@@ -60,7 +61,7 @@ class Http2Observer
     virtual void ReceiveSettings() = 0;
     virtual void ReceiveGoAway(uint32_t errorCode) = 0;
     virtual Supply Offer(int32_t stream, std::size_t size) = 0; //!< 0 B pause it until Resume
-    virtual void Take(int32_t stream, uint8_t* out, std::size_t size) = 0;
+    virtual void Take(int32_t stream, FrameBatch& out, std::size_t size) = 0;
 };
 
 /**
@@ -95,7 +96,7 @@ class Http2Session
 
     /// Appends frames to @p out until it has about @p limit bytes. @return whether the connection
     /// goes on
-    bool Pull(std::vector<uint8_t>& out, std::size_t limit);
+    bool Pull(FrameBatch& out, std::size_t limit);
 
     /// @return whether this end has sent a GOAWAY, or the peer has and all streams have ended
     bool IsOver() const;
@@ -136,8 +137,9 @@ class Http2Session
     Http2Observer& m_observer;
     bool m_isServer;
     std::unique_ptr<nghttp2_session, Deleter> m_session;
-    std::vector<uint8_t>* m_out{nullptr}; //!< while in Pull
-    std::size_t m_outLimit{0};            //!< [B]
+    SharedBytes m_in;           //!< what libnghttp2 is reading, while in Receive
+    FrameBatch* m_out{nullptr}; //!< while in Pull
+    std::size_t m_outLimit{0};  //!< [B]
     bool m_hasSentGoAway{false};
     bool m_hasSentPayload{false};
 

@@ -55,8 +55,11 @@ class SocketWaits
 
         bool operator<(const Holdup& other) const
         {
-            return std::tuple(node, peer.Get(), obstacle) <
-                   std::tuple(other.node, other.peer.Get(), other.obstacle);
+            if (node != other.node)
+            {
+                return node < other.node;
+            }
+            return std::tie(peer, obstacle) < std::tie(other.peer, other.obstacle);
         }
     };
 
