@@ -175,6 +175,11 @@ if not os.path.exists(os.environ["CCACHE_DIR"]):
         encoding="utf-8",
     )
     (tmp_path / "iot-ledger").chmod(0o755)
+    units = {"CMakeFiles/base-hot.dir/a.o": 1000, "CMakeFiles/ledger-cold.dir/b.o": 2000}
+    (tmp_path / "build").mkdir()
+    (tmp_path / "build/build.ninja").write_text("".join(f"build {unit}: cc\n" for unit in units))
+    lines = [f"0\t{time}\t0\t{unit}\t0\n" for unit, time in units.items()]
+    (tmp_path / "build/.ninja_log").write_text("# ninja log v5\n" + "".join(lines))
     for command in ("init", "add .", "-c user.name=a -c user.email=a@example.org commit -m first"):
         subprocess.run(
             ["git", *command.split()],
@@ -184,7 +189,10 @@ if not os.path.exists(os.environ["CCACHE_DIR"]):
             env={"PATH": os.environ["PATH"]},
         )
 
-    assert bench_build.measure(tmp_path)["cpu_s"] > 0.1
+    costs = bench_build.measure(tmp_path)
+
+    assert costs["cpu_s"] > 0.1
+    assert costs["fabric_s"] == 2
 
 
 def test_a_build_is_scheduled_by_the_dependencies_and_times_of_its_steps(tmp_path):

@@ -77,6 +77,20 @@ def test_the_load_agrees_with_the_messages_within_five_percent(peers, is_crashed
     assert charged == pytest.approx(exact, rel=0.05)
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("cores", [1, 4])
+def test_the_load_agrees_where_no_batch_timeout_hides_the_peers_work(cores):
+    gossip = {"aliveTimeInterval": "1s", "publishStateInfoInterval": "1s"}
+    figures = {}
+    for mode in MODES:
+        scenario = ledger([6, 6, 6], mode, 900, 12, gossip, hosts={"peer": {"cores": cores}})
+        scenario["fabric"]["BatchTimeout"] = "80ms"
+        figures[mode] = measure(il.run(scenario))
+
+    print(figures)
+    assert figures["load"] == pytest.approx(figures["messages"], rel=0.05)
+
+
 # The last alive message is up to 5 s older than the fault, and expires after 25 s, which a peer
 # checks every 5 s. From then on, the gateway knows that no peer of Org2 can endorse.
 @pytest.mark.filterwarnings("ignore:waited for peer1.org2")
@@ -203,13 +217,14 @@ def test_the_threshold_is_a_share(threshold):
         il.Scenario.of(ledger([2], results={"networkThreshold": threshold}))
 
 
-def test_the_benchmark_misses_a_step_of_more_than_13_times():
+def test_the_benchmark_misses_a_step_of_more_than_12_times():
     small, medium, large = bench_many_peers.STEPS
     rows = {
         small: {"cpu_s": 1, "rss_bytes": 2**27},
-        medium: {"cpu_s": 13, "rss_bytes": 2**28},
-        large: {"cpu_s": 170, "rss_bytes": 2**30},
+        medium: {"cpu_s": 12, "rss_bytes": 2**28},
+        large: {"cpu_s": 145, "rss_bytes": 2**30},
     }
+    rows.update(zip(bench_many_peers.COMMITTING, (rows[small], rows[medium])))
 
     missed = [goal.text for goal in bench_many_peers.goals(rows) if not goal.holds]
 

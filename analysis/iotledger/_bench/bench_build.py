@@ -17,13 +17,15 @@ from .build_schedule import read_steps, schedule
 from .stopwatch import time_command
 
 SCENARIO = "fabric-quickstart"
-LIMIT = 0.6  # of the ratio, meant for commit b5a53e74 as the baseline
-COSTS = {"wall_s": "wall time", "cpu_s": "CPU"}
+LIMIT = 0.85  # of the ratio for Fabric's units, meant for commit 081c6c38 as the baseline
+COSTS = {"wall_s": "wall time", "cpu_s": "CPU", "fabric_s": "Fabric's units"}
 METHOD = (
     "Method\n"
     f"- The latest commit is cloned, and `./iot-ledger run {SCENARIO}` runs there twice, "
     "starting with an empty compiler\n"
     "  cache. The figures are the first run's minus the second's, measured once.\n"
+    "- Fabric's units are what a first Fabric run compiles after another run. Their times are "
+    "summed.\n"
     "- The reference is the release in the folder that --baseline names."
 )
 UNITS_LIMIT = 1 / 3  # of the time on eight cores to that on two
@@ -51,8 +53,8 @@ def run(out: Path, baseline: Path | None = None) -> None:
     ]
     goals = []
     if baseline:
-        ratio = figures["wall_s"]["ratio"]
-        goals.append(Goal("wall time of the first build; ratio at most", ratio, LIMIT))
+        ratio = figures["fabric_s"]["ratio"]
+        goals.append(Goal("time of Fabric's units; ratio at most", ratio, LIMIT))
     publish(out / "build", raw, [figures], HEAD, cells, goals, METHOD)
 
 
@@ -68,7 +70,13 @@ def measure(release: Path) -> dict[str, Any]:
         variables = {"CCACHE_DIR": str(folder / "cache")}
         first = time_command([driver, "run", SCENARIO, "--out", folder / "first"], variables)
         second = time_command([driver, "run", SCENARIO, "--out", folder / "second"], variables)
-    return {"release": str(release), **{cost: first[cost] - second[cost] for cost in COSTS}}
+        steps = read_steps(folder / "clone" / "build")
+    return {
+        "release": str(release),
+        "wall_s": first["wall_s"] - second["wall_s"],
+        "cpu_s": first["cpu_s"] - second["cpu_s"],
+        "fabric_s": sum(step.seconds for step in steps if "CMakeFiles/ledger-" in step.output),
+    }
 
 
 def run_units(out: Path) -> None:

@@ -18,14 +18,15 @@ from .bench_goals import Goal, in_turn, publish
 from .stopwatch import time_command
 
 MANY_PEERS = str(DRIVER.parent / "bench" / "many-peers.yaml")
+FOUR_PEERS = str(DRIVER.parent / "bench" / "four-peers.yaml")
 GB = 1024.0**3
-MOST_GROWTH = 13.0  # of a cost, with ten times the peers
+MOST_GROWTH = 12.0  # of a cost, with ten times the peers
 MOST_MEMORY = 6.0  # [GB]
 HEAD = ("", "CPU [s]", "memory [GB]", "events [1,000]")
 METHOD = (
     "The costs are those of the simulation in `./iot-ledger run`, without the report. The "
     "scenario with many peers is bench/many-peers.yaml. The cases alternate, and a figure is the "
-    "median. The goals with a baseline are meant for commit d1a68f24."
+    "median. The goals with a baseline are meant for commit 081c6c38."
 )
 
 
@@ -53,15 +54,22 @@ def _as_load(peers: int) -> Case:
     return Case(f"{peers:,} peers, membership as load", MANY_PEERS, settings)
 
 
+def _committing(peers: int) -> Case:
+    settings = ("sweep={}", f"fabric.organizations[0].peers={peers}")
+    return Case(f"{peers:,} peers of fabric-peers", "fabric-peers", settings)
+
+
 MESSAGES = Case("100 peers, membership as messages", MANY_PEERS, ())
-BATCH_SIZE = Case("one point of fabric-batch-size", "fabric-batch-size", ("sweep={}",))
-STEPS = (_as_load(20), _as_load(200), _as_load(2000))
-# Each case that is compared with the baseline, with the baseline's case and the highest ratio.
-COMPARED = (
-    (MESSAGES, MESSAGES.of_baseline, 0.5),
-    (_as_load(100), MESSAGES.of_baseline, 0.1),
-    (BATCH_SIZE, BATCH_SIZE.of_baseline, 0.8),
+SMALL = Case("4 peers, 3,000 writes", FOUR_PEERS, ("workload.rounds[0].txNumber=3000",))
+SENSORS = Case(
+    "2,000 sensors of sensor-to-ledger",
+    "sensor-to-ledger",
+    ("sweep={}", "keyVerification.devices=2000", "fabric.BatchTimeout=500ms"),
 )
+STEPS = (_as_load(20), _as_load(200), _as_load(2000))
+COMMITTING = (_committing(200), _committing(2000))
+# The cases that are compared with the baseline, each with its highest ratio.
+COMPARED = {SMALL: 1.06, SENSORS: 0.8, _as_load(200): 0.4}
 
 
 def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
@@ -70,8 +78,11 @@ def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
     @param baseline another release's folder
     @throws BenchError if a run fails
     """
-    cases = list(dict.fromkeys([*(case for row in COMPARED for case in row[:2]), *STEPS]))
-    cases = [case for case in cases if baseline or not case.is_baseline]
+    cases = []
+    for case in (SMALL, SENSORS, MESSAGES, *STEPS, *COMMITTING):
+        cases.append(case)
+        if baseline and case in COMPARED:
+            cases.append(case.of_baseline)
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn(cases * repetitions, partial(_measure, baseline))
     rows = {case: _summarize(case, raw) for case in cases}
@@ -90,11 +101,11 @@ def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
 def goals(rows: Mapping[Case, Mapping[str, Any]]) -> list[Goal]:
     """Return the project's goals for the cases that were measured."""
     found = []
-    for case, reference, limit in COMPARED:
-        if reference in rows:
-            ratio = rows[case]["cpu_s"] / rows[reference]["cpu_s"]
+    for case, limit in COMPARED.items():
+        if case.of_baseline in rows:
+            ratio = rows[case]["cpu_s"] / rows[case.of_baseline]["cpu_s"]
             found.append(Goal(f"{case.name}: CPU relative to the baseline, at most", ratio, limit))
-    for smaller, larger in zip(STEPS, STEPS[1:]):
+    for smaller, larger in (*zip(STEPS, STEPS[1:]), COMMITTING):
         for cost, words in (("cpu_s", "CPU"), ("rss_bytes", "memory")):
             text = f"{larger.name}: {words} relative to a tenth of the peers, at most"
             found.append(Goal(text, rows[larger][cost] / rows[smaller][cost], MOST_GROWTH))
