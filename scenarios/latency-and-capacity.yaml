@@ -1,8 +1,8 @@
 question: What are the latency and the highest throughput of key verification for 3 to 2,000 devices?
 answer: [mean pubcheck latency, pubcheck throughput]  # pubcheck: the verification of a public key
-network: { fidelity: message }                        # simulate whole messages instead of packets
+network: { fidelity: message }                        # faster than simulating each packet
 hosts: { device: { profile: raspberry-pi-4 } }
-keyVerification: { registration: provisioned, payload: 1KB, rounds: 30, rate: 150 }
+keyVerification: { registration: provisioned, payload: 1KB, rounds: 30, rate: 150 }  # keys are preinstalled
 sweep:
   keyVerification.duration:
     - 0s  # no load: 30 rounds, one at a time, give the latency

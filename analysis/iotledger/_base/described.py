@@ -2712,8 +2712,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "gossip_messages": ("integer", "", "Alive and state messages that peers receive."),
             "gossip_tasks": (
                 "integer", "",
-                "CPU tasks that stand for these messages if fabric.gossip.membership is load. The two columns "
-                "before this one are then 0."),
+                "These messages, up to 60 per peer and second, if fabric.gossip.membership is load. The two "
+                "columns before this one are then 0."),
         },
     },
 }
