@@ -70,8 +70,7 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
     if (queue->IsIdle())
     {
         work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores, tasks);
-        queue->virtualTime =
-            std::max(queue->virtualTime, GetLeastVirtualTime() - m_settings.sleeperCredit);
+        LimitCredit(*queue);
     }
     if (auto* causes = CauseObserver::Get())
     {
@@ -84,13 +83,27 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
     }
     line.push_back(std::move(work));
     Activate(*queue);
-    Dispatch();
+    Dispatch(*queue);
     m_changed();
 }
 
 void
-CoreScheduler::Dispatch()
+CoreScheduler::LimitCredit(RunQueue& queue)
 {
+    queue.virtualTime =
+        std::max(queue.virtualTime, GetLeastVirtualTime() - m_settings.sleeperCredit);
+}
+
+void
+CoreScheduler::Dispatch(RunQueue& changed)
+{
+    if (!m_withFluid.empty())
+    {
+        // The other fluids take turns, so that an event's cost does not grow with their number.
+        m_fluidTurn = (m_fluidTurn + 1) % m_withFluid.size();
+        QueueFluidBacklog(changed);
+        QueueFluidBacklog(*m_withFluid[m_fluidTurn]);
+    }
     while (m_busy < m_settings.cores)
     {
         RunQueue* queue = Choose();
@@ -99,10 +112,12 @@ CoreScheduler::Dispatch()
             break;
         }
         Run(*queue);
+        SetFluidRoom(*queue);
     }
     if (!m_withFluid.empty())
     {
         ShareIdleCores();
+        SetFluidRoom(changed);
     }
 }
 
@@ -115,23 +130,55 @@ CoreScheduler::SetFlow(RunQueue& queue, const TaskFlow& flow)
         m_withFluid.push_back(&queue);
     }
     queue.SetFlow(GetNow(), flow);
-    ShareIdleCores();
+    Dispatch(queue);
+    m_changed();
+}
+
+void
+CoreScheduler::QueueFluidBacklog(RunQueue& queue)
+{
+    if (!queue.fluid || queue.HasWork() || queue.running >= GetThreads(queue) ||
+        queue.fluid->GetBacklog(GetNow()) < m_settings.slice)
+    {
+        return;
+    }
+    if (queue.IsIdle())
+    {
+        LimitCredit(queue);
+    }
+    RunQueue::Work work{Time(), nullptr, m_submitted++};
+    work.queued = DirectSimulator::GetSteps();
+    work.left = queue.fluid->TakeBacklog(GetNow(), m_settings.slice);
+    queue.waiting.push_back(std::move(work));
+    Activate(queue);
 }
 
 void
 CoreScheduler::ShareIdleCores()
 {
-    const Time now = GetNow();
-    double flows = 0;
-    for (const auto* queue : m_withFluid)
+    // On a large host, the fluids get 3/4 or more of the idle cores, and few events change that.
+    const uint32_t idle = m_settings.cores - m_busy;
+    const uint32_t margin = idle / 8;
+    const auto fluids = static_cast<double>(m_withFluid.size());
+    if (m_fluidShare <= idle / fluids && m_fluidShare >= (idle - 2 * margin) / fluids)
     {
-        flows += queue->fluid->IsFlowing(now) ? 1 : 0;
+        return;
     }
-    const double share = (m_settings.cores - m_busy) / std::max(flows, 1.0);
-    for (const auto* queue : m_withFluid)
+    m_fluidShare = (idle - margin) / fluids;
+    for (auto* queue : m_withFluid)
     {
-        const double freeThreads = GetThreads(*queue) - queue->running;
-        queue->fluid->SetRoom(now, {std::min(share, freeThreads), !queue->IsIdle()});
+        SetFluidRoom(*queue);
+    }
+}
+
+void
+CoreScheduler::SetFluidRoom(RunQueue& queue) const
+{
+    if (queue.fluid)
+    {
+        const bool isFrozen = Freezer::IsFrozen(queue.owner.value_or(Freezer::RUN));
+        const double freeThreads = isFrozen ? 0 : GetThreads(queue) - queue.running;
+        queue.fluid->SetRoom(GetNow(), {std::min(m_fluidShare, freeThreads), !queue.IsIdle()});
     }
 }
 
@@ -175,7 +222,7 @@ CoreScheduler::Choose()
             {
                 Freezer::Call(*queue->owner, [self = Ptr<CoreScheduler>(this), queue] {
                     queue->isStopped = false;
-                    self->Dispatch();
+                    self->Dispatch(*queue);
                     self->m_changed();
                 });
             }
@@ -255,7 +302,7 @@ CoreScheduler::EndRun(RunQueue& queue, RunQueue::Work& work, Time run)
     {
         queue.Resume(std::move(work), GetNow());
     }
-    Dispatch();
+    Dispatch(queue);
     m_changed();
 }
 

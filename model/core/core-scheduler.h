@@ -36,7 +36,8 @@ namespace iotledger
  * sleeper's credit, so that it cannot claim the time it slept.
  *
  * The processes that have a TaskFlow share the idle cores equally for it. What these leave undone
- * runs ahead of the process's next task, without slices.
+ * runs ahead of the process's next task, without slices. If no task waits, it competes for a core
+ * as a task of its own.
  *
  * Source: Linux 5.15, kernel/sched/fair.c (pick_next_entity, update_curr, place_entity), with the
  * process as the entity, as in group scheduling. Left out: queues per core and their balancing,
@@ -84,9 +85,14 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
              Executor::Task done,
              double tasks = 1);
 
-    void Dispatch();                //!< gives free cores work
-    void Activate(RunQueue& queue); //!< has Choose consider a process that got work
-    void ShareIdleCores();          //!< among the fluids
+    void Dispatch(RunQueue& changed);  //!< gives free cores work, after a change of one process
+    void Activate(RunQueue& queue);    //!< has Choose consider a process that got work
+    void LimitCredit(RunQueue& queue); //!< of a process that wakes
+
+    void QueueFluidBacklog(RunQueue& queue);  //!< if it fills a slice and no task takes it along
+    void ShareIdleCores();                    //!< among the fluids
+    void SetFluidRoom(RunQueue& queue) const; //!< if it has a fluid
+
     uint32_t GetThreads(const RunQueue& queue) const;
     RunQueue* Choose();
     void Run(RunQueue& queue);
@@ -99,7 +105,9 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
     Settings m_settings;
     std::vector<Ptr<RunQueue>> m_queues; //!< in the order they were added
     std::vector<RunQueue*> m_withFluid;  //!< those that have a FluidQueue
-    /// Those that have work, in the same order; and some that had, until Choose finds out.
+    std::size_t m_fluidTurn{0};          //!< index of the one whose backlog was last looked at
+    double m_fluidShare{0};              //!< [cores] that each of them may use
+    /// The queues that have work, in the same order; and some that had, until Choose finds out.
     std::vector<RunQueue*> m_active;
     uint32_t m_busy{0};      //!< cores that run a task
     uint64_t m_submitted{0}; //!< tasks so far, which numbers the next one

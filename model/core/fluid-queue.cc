@@ -33,6 +33,13 @@ GetRateAfterGap(const TaskFlow& flow, double gap)
     return chanceFirst * flow.tasks / flow.period.GetDouble();
 }
 
+/// @return the probability that no thread works, if @p cores share @p load [cores] independently.
+double
+GetChanceWithoutWork(double load, double cores)
+{
+    return cores <= 1 ? std::max(1 - load, 0.0) : std::pow(std::max(1 - load / cores, 0.0), cores);
+}
+
 } // namespace
 
 void
@@ -113,7 +120,7 @@ FluidQueue::GetBusyTime(Time now) const
 double
 FluidQueue::GetChanceAsleep(Time now) const
 {
-    return IsFlowing(now) ? std::max(1 - m_rate, 0.0) * (1 - m_coldShare) : 1;
+    return IsFlowing(now) ? GetChanceWithoutWork(m_rate, m_room.cores) * (1 - m_coldShare) : 1;
 }
 
 double
@@ -137,7 +144,7 @@ FluidQueue::GetLevels(Time now) const
     double wakeUps = 0;
     if (!m_room.isAwake)
     {
-        const double free = std::max(elapsed - served, 0.0);
+        const double free = elapsed * GetChanceWithoutWork(served / elapsed, m_room.cores);
         const auto late = static_cast<double>(until - m_awake - m_coldAfter);
         const double freeLate = std::clamp(late * free / elapsed, 0.0, free);
         wakeUps = m_warmShare * (free - freeLate) + m_coldShare * freeLate;

@@ -78,12 +78,16 @@ def test_the_load_agrees_with_the_messages_within_five_percent(peers, is_crashed
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("cores", [1, 4])
-def test_the_load_agrees_where_no_batch_timeout_hides_the_peers_work(cores):
+@pytest.mark.parametrize(
+    "host",
+    [{"cores": 1}, {"cores": 4}, {"cores": 12, "shared": True}],
+    ids=["one core", "four cores", "shared"],
+)
+def test_the_load_agrees_where_no_batch_timeout_hides_the_peers_work(host):
     gossip = {"aliveTimeInterval": "1s", "publishStateInfoInterval": "1s"}
     figures = {}
     for mode in MODES:
-        scenario = ledger([6, 6, 6], mode, 900, 12, gossip, hosts={"peer": {"cores": cores}})
+        scenario = ledger([6, 6, 6], mode, 900, 12, gossip, hosts={"peer": host})
         scenario["fabric"]["BatchTimeout"] = "80ms"
         figures[mode] = measure(il.run(scenario))
 

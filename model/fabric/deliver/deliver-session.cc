@@ -124,7 +124,7 @@ DeliverSession::MakeResponse(const SharedBytes& block)
     }
     const auto response = JoinProtoBytes({}, fabric::DeliverResponse::kBlockFieldNumber, block);
     response.GetHead(); // gathers the pieces
-    return responses.Keep(block, response);
+    return responses.Keep(block, response, response.GetSize());
 }
 
 SharedBytes

@@ -61,8 +61,8 @@ SubmitOneByOne(const Ptr<Process>& process, const TaskFlow& flow)
 
 TEST(FluidQueue, TakesTheCpuTimeOfItsTasksWithTheirWakeUps)
 {
-    const auto measure = [](const TaskFlow& flow, bool isFluid) {
-        ProcessWorld world(1);
+    const auto measure = [](const TaskFlow& flow, bool isFluid, uint32_t cores = 1) {
+        ProcessWorld world(cores);
         const auto process = world.MakeProcess();
         process->SetAttribute("WakeUpCost", TimeValue(MicroSeconds(85)));
         process->SetAttribute("SleepCost", TimeValue(MicroSeconds(88)));
@@ -82,6 +82,8 @@ TEST(FluidQueue, TakesTheCpuTimeOfItsTasksWithTheirWakeUps)
                 << period << " s, " << deviation << " ms";
         }
     }
+    const TaskFlow dense{Seconds(1.5), Seconds(1.5), 3000, 1000, MilliSeconds(30)};
+    EXPECT_NEAR(measure(dense, true, 4) / measure(dense, false, 4), 1, 0.05);
 }
 
 TEST(FluidQueue, ProcessesShareTheIdleCoresAndKeepTheRest)
@@ -92,11 +94,43 @@ TEST(FluidQueue, ProcessesShareTheIdleCoresAndKeepTheRest)
     first->SetFlow(MakeTaskFlow(0.8));
     second->SetFlow(MakeTaskFlow(0.8));
 
-    RunFluidUntil(Seconds(2));
+    RunFluidUntil(Seconds(1));
 
     EXPECT_NEAR(first->GetHost()->GetBusyTime().GetSeconds(), 1, 1e-6);
     EXPECT_NEAR(first->GetFlowBacklog().GetSeconds(), 0.3, 1e-6);
     EXPECT_NEAR(second->GetFlowBacklog().GetSeconds(), 0.3, 1e-6);
+}
+
+TEST(FluidQueue, UnequalFlowsThatFitLeaveNoGrowingBacklog)
+{
+    ProcessWorld world(1);
+    const auto large = world.MakeProcess();
+    const auto small = world.MakeProcess();
+
+    for (int second = 1; second <= 20; ++second)
+    {
+        large->SetFlow(MakeTaskFlow(0.7));
+        small->SetFlow(MakeTaskFlow(0.1));
+        RunFluidUntil(Seconds(second));
+    }
+
+    EXPECT_NEAR(large->GetBusyTime().GetSeconds(), 20 * 0.7, 0.25);
+    EXPECT_NEAR(small->GetBusyTime().GetSeconds(), 20 * 0.1, 0.05);
+}
+
+TEST(FluidQueue, GetsItsFairShareAgainstAnotherProcess)
+{
+    const ProcessWorld world(1);
+    const auto host = CreateObjectWithAttributes<Host>("Scheduling", StringValue("fair"));
+    const auto flowing = CreateObject<Process>(host);
+    const auto neighbor = CreateObject<Process>(host);
+    flowing->SetFlow(MakeTaskFlow(0.4));
+    Time end;
+
+    neighbor->Submit(MilliSeconds(300), [&end] { end = Simulator::Now(); });
+    Simulator::Run();
+
+    EXPECT_NEAR(end.GetSeconds(), 0.3 / (1 - 0.4), 0.01);
 }
 
 // With a share u of the core taken, a chain of tasks takes 1 / (1 - u) times as long.
@@ -106,17 +140,19 @@ TEST(FluidQueue, SlowsOtherTasksByItsShareOfTheCore)
     const auto process = world.MakeProcess();
     process->SetFlow(MakeTaskFlow(0.6));
     int left = 200;
+    Time end;
     Executor::Task next = [&] {
         if (left-- > 0)
         {
             process->Submit(MilliSeconds(1), next);
         }
+        end = Simulator::Now();
     };
 
     next();
     Simulator::Run();
 
-    EXPECT_NEAR(Simulator::Now().GetSeconds(), 0.2 / (1 - 0.6), 0.005);
+    EXPECT_NEAR(end.GetSeconds(), 0.2 / (1 - 0.6), 0.005);
 }
 
 // Go looks at the line of returning threads after so many tasks, and the fluid's are tasks too.
