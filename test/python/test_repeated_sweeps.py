@@ -136,6 +136,16 @@ def test_a_damaged_result_or_another_program_is_evaluated_again(run, build):
         assert (run(), digests("out"), build.call_count) == (first, files, 1), arguments
 
 
+def test_a_full_standard_output_is_not_blamed_on_the_result(build, capfd, monkeypatch):
+    for _ in range(2):
+        with open("/dev/full", "w", encoding="utf-8") as full, monkeypatch.context() as patch:
+            patch.setattr(sys, "stdout", full)
+            assert cli.main(["run", "study.yaml", "--jobs", "1", "--out", "out"]) == 1
+
+        assert capfd.readouterr().err.endswith("iot-ledger: No space left on device\n")
+    assert build.call_count == 1
+
+
 def test_tables_follow_the_width_of_the_terminal(run, monkeypatch):
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     monkeypatch.setenv("TERM", "xterm")

@@ -163,6 +163,15 @@ def add_json(command: argparse.ArgumentParser) -> None:
     )
 
 
+def print_early(text: str) -> None:
+    """Print an answer at once, before the command has written all its files.
+
+    If standard output is closed or full, these must still be written. The next output fails again.
+    """
+    with contextlib.suppress(OSError):
+        print(text, end="", flush=True)
+
+
 class Printer:
     """Prints the answer of a result as soon as its tables are summed up, and keeps it."""
 
@@ -182,10 +191,7 @@ class Printer:
         with contextlib.redirect_stdout(Capture()) as captured:
             self._print(tables, summary)
         self.text = captured.getvalue()
-        # If standard output is closed or full, the results must still be written. The next output
-        # fails again.
-        with contextlib.suppress(OSError):
-            print(self.text, end="", flush=True)  # now, not after the report and the plots
+        print_early(self.text)
 
     def _print(self, tables: Any, summary: Any) -> None:
         from .._subjects import chaincode_times

@@ -26,6 +26,7 @@ from .common import (
     add_precision,
     add_requirement,
     load_scenario,
+    print_early,
     read_choice,
     read_precision,
     read_requirement,
@@ -206,7 +207,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         edited = plan.inputs.edited_programs(out)
         if cached := cache.load():
             output = Output(**cached)
-            print(output.text, end="", flush=True)
+            print_early(output.text)
         else:
             with SERVERS.kept():
                 tables = precision.execute(
