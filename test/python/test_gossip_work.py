@@ -123,8 +123,9 @@ def test_alive_messages_that_the_load_puts_off_are_an_overload():
 
 @pytest.mark.long
 def test_a_restarted_peer_has_lost_its_backlog(tmp_path):
+    """In 0.3 s, it gets less than 3 s of new work: three snapshots, and 24 signatures a second."""
     scenario = growing([14], "load", 40, verifying_in(0.06, tmp_path, cores=8))
-    scenario["faults"] = [{"type": "crash", "node": "peer*", "at": "20s", "until": "30s"}]
+    scenario["faults"] = [{"type": "crash", "node": "peer*", "at": "20s", "until": "30.7s"}]
 
     result = il.run(scenario)
 
