@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Draws the README's figure from the results of its study.
 
-Run after a change of those results:
+After a change of those results, run the README's two commands with latency-and-capacity, and then:
 
-    ./iot-ledger run latency-and-capacity
-    PYTHONPATH=analysis /usr/bin/python3 doc/scripts/readme-plot.py results/latency-and-capacity
+    PYTHONPATH=analysis /usr/bin/python3 doc/scripts/readme-plot.py results
 """
 
 import argparse
@@ -20,14 +19,11 @@ import iotledger as il
 
 PICTURE = Path(__file__).parents[1] / "images" / "latency-and-capacity.png"
 DEVICES = "keyVerification.devices"
-STYLES = ("o-", "s--")
 
 
-def draw_curves(panel: Axes, rows: pd.DataFrame, factor: float) -> None:
-    """Plots the mean times `factor` against the number of devices, for each delay."""
-    for style, (delay, curve) in zip(STYLES, rows.groupby("network.link.delay_s"), strict=True):
-        label = f"link delay {delay * 1e3:g} ms"
-        panel.semilogx(curve[DEVICES], curve["mean"] * factor, style, markersize=5, label=label)
+def format_panel(panel: Axes, rows: pd.DataFrame) -> None:
+    """Gives a panel its grid, and an axis with the numbers of devices."""
+    panel.margins(y=0.15)
     panel.set(xlabel="number of devices", xticks=rows[DEVICES].unique(), ylim=(0, None))
     panel.xaxis.set_major_formatter("{x:g}")
     panel.minorticks_off()
@@ -35,22 +31,37 @@ def draw_curves(panel: Axes, rows: pd.DataFrame, factor: float) -> None:
     panel.grid(color="0.9")
 
 
-def draw(study: il.Result) -> Figure:
+def draw_latency(panel: Axes, study: il.Result) -> None:
+    """Plots a curve for each delay."""
+    rows = study.summary.query("quantity == 'pubcheck.latency'")
+    for style, (delay, curve) in zip("os^", rows.groupby("network.link.delay_s"), strict=True):
+        label = f"{delay * 1e3:g} ms"
+        panel.semilogx(curve[DEVICES], curve["mean"] * 1e3, marker=style, label=label)
+    panel.set(title="Key verification without load", ylabel="mean latency [ms]")
+    panel.legend(title="link delay", ncols=3, loc="upper left")
+    format_panel(panel, rows)
+
+
+def draw_throughput(panel: Axes, study: il.Result) -> None:
+    """Plots one curve, with the value at each point."""
+    rows = study.summary.query("quantity == 'datasend.throughput'")
+    panel.semilogx(rows[DEVICES], rows["mean"], "C1s-")
+    for devices, rate in zip(rows[DEVICES], rows["mean"]):
+        panel.annotate(f"{rate:.3g}", (devices, rate), xytext=(-3, 8), textcoords="offset points")
+    panel.set(title="Highest throughput (link delay 10 ms)", ylabel="messages per second")
+    format_panel(panel, rows)
+
+
+def draw(results: Path) -> Figure:
     """Returns a figure with the latency without load, and the throughput under overload."""
-    rows = study.summary
-    is_loaded = rows["keyVerification.duration_s"] > 0
     figure = Figure(figsize=(10, 3.3), layout="tight")
     latency, throughput = figure.subplots(1, 2)
-    draw_curves(latency, rows[~is_loaded & (rows["quantity"] == "pubcheck.latency")], 1e3)
-    latency.set(title="Latency without load", ylabel="mean latency [ms]")
-    latency.legend()
-    draw_curves(throughput, rows[is_loaded & (rows["quantity"] == "pubcheck.throughput")], 1)
-    throughput.set(title="Highest throughput", ylabel="verifications per second")
+    draw_latency(latency, il.Result(results / "latency-and-capacity"))
+    draw_throughput(throughput, il.Result(results / "capacity"))
     return figure
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Draw the README's figure.")
-    parser.add_argument("results", help="the results folder of latency-and-capacity")
-    picture = draw(il.Result(parser.parse_args().results))
-    picture.savefig(PICTURE, dpi=200, metadata={"Software": None})
+    parser.add_argument("results", type=Path, help="the folder that contains both results")
+    draw(parser.parse_args().results).savefig(PICTURE, dpi=200, metadata={"Software": None})

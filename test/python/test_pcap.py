@@ -55,7 +55,7 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "factory-uplink": {"network.fidelity": "packet", "traffic.publishers.count": 2, "faults": [],
                                 "traffic.duration": "20s", "network.topology.sites[cloud].nodes": "*",
                                 "keyVerification.registration": "provisioned"},
-             "latency-and-capacity": {"network.fidelity": "packet", "keyVerification.rate": 8},
+             "latency-and-capacity": {"network.fidelity": "packet"},
              "million-devices": {"network.fidelity": "packet"},
              "mtp-tamper": {"keyVerification.rounds": 1, "crypto.rsaBits": 1024},  # real keys take long to make
              "sscp-tamper": {"crypto.rsaBits": 1024},

@@ -16,6 +16,7 @@ from test_examples import printed
 ROOT = Path(__file__).resolve().parents[2]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 STUDY = "latency-and-capacity"
+DEVICES = (3, 30, 100, 300, 1000, 2000)
 CAVEAT = re.compile(r"(?m)^(?:failed|trust|note|require|warning|not confirmed):.*\n(?: .*\n)*")
 
 
@@ -27,7 +28,8 @@ def type_command(command, folder):
     """Returns what a command of the README prints, up to the paths of its results."""
     assert command in README
     for name in ("iot-ledger", "analysis"):
-        (folder / name).symlink_to(ROOT / name)
+        if not (folder / name).exists():
+            (folder / name).symlink_to(ROOT / name)
     done = subprocess.run(
         f"unset IOT_LEDGER_NO_ADVICE; {command}",
         shell=True,
@@ -40,11 +42,17 @@ def type_command(command, folder):
     return done.stdout.partition("results: ")[0]
 
 
-def shown_rows(quantity, duration):
+def shown_latencies():
     """The numbers in the study's table, with a row for each delay."""
-    table = blocks("text")[0].partition(f"\n{quantity} of key verification [")[2]
-    rows = re.findall(rf"(?m)^{duration} +\d+ms +(.+)$", table)[:2]
-    return [[float(cell.split()[0]) for cell in re.split("  +", row)] for row in rows]
+    rows = re.findall(r"(?m)^\d+ms +(.+)$", blocks("text")[0])
+    return [[float(cell) for cell in row.split()] for row in rows]
+
+
+def shown_limits():
+    """The highest throughputs that the text gives, by the number of devices."""
+    sentence = re.search(r"The limit is .*", README)[0].replace(",", "")
+    pairs = re.findall(r"([\d.]+) (?:per second )?with (\d+)", sentence)
+    return {int(devices): float(rate) for rate, devices in pairs}
 
 
 def rounded(values):
@@ -53,10 +61,10 @@ def rounded(values):
 
 @pytest.fixture(scope="module")
 def study(tmp_path_factory):
-    """The output and the result of the first command."""
+    """The outputs of the commands for latency and throughput, and the folder of their results."""
     folder = tmp_path_factory.mktemp("readme")
-    output = type_command(f"./iot-ledger run {STUDY}", folder)
-    return output, il.Result(folder / "results" / STUDY)
+    commands = f"./iot-ledger run {STUDY}", blocks("console")[1].removeprefix("$ ")
+    return [type_command(command, folder) for command in commands], folder / "results"
 
 
 def test_the_readme_is_short_and_begins_with_the_two_commands():
@@ -79,49 +87,46 @@ def test_the_shown_figures_follow_from_the_delays_and_the_costs():
     # Each of the two broadcasts also compares all pairs of recipients.
     broker_time = devices * (3 * write + read) + recipient * devices**2
 
-    for delay, row in zip((1, 10), shown_rows("mean latency", "0s"), strict=True):
-        assert 4 * delay < row[0] < 4 * delay + 0.5  # a request and its answer cross two links each
-    for row in shown_rows("throughput", "1s"):
-        assert row[-1] == pytest.approx(1 / broker_time, rel=0.02)
-        assert 0.85 / decrypt < row[2] < 1 / decrypt  # all 100 devices try to decrypt all data
+    for delay, row in zip((1, 10, 50), shown_latencies(), strict=True):
+        assert 4 * delay <= row[0] < 4 * delay + 0.5  # request and answer cross two links each
+    limits = shown_limits()
+    # Little's law: each device has one verification in progress, which a decryption can delay.
+    assert 4 * 0.01 < 3 / limits[3] < 4 * 0.01 + 2 * decrypt
+    assert 0.9 / decrypt < limits[100] < 1 / decrypt  # all devices try to decrypt all data
+    assert limits[devices] == pytest.approx(1 / broker_time, rel=0.02)
 
 
 @pytest.mark.long
 def test_the_study_prints_exactly_what_is_shown_and_needs_no_note(study):
-    output, _ = study
+    (latency, throughput), _ = study
 
-    assert output == blocks("text")[0]
-    assert "note:" not in output
-
-
-@pytest.mark.long
-def test_the_table_agrees_with_the_recorded_operations(study):
-    _, result = study
-    operations = result.operations
-    points = operations.groupby("point")
-    latencies = operations[operations["operation"] == "pubcheck"].groupby("point")["latency_s"]
-    throughputs = latencies.count() / (points["end_s"].max() - points["start_s"].min())
-
-    assert set(operations["outcome"]) == {"ok"}
-    assert rounded(latencies.mean() * 1e3)[:12] == sum(shown_rows("mean latency", "0s"), [])
-    assert rounded(throughputs)[12:] == sum(shown_rows("throughput", "1s"), [])
+    assert latency == blocks("text")[0]
+    assert "note:" not in latency + throughput
+    for devices, limit in shown_limits().items():
+        assert float(re.search(rf"(?m)^{devices} +(\S+) of .* overloaded$", throughput)[1]) == limit
 
 
 @pytest.mark.long
-def test_the_figure_has_the_numbers_of_the_table(study):
-    _, result = study
+def test_the_table_and_the_figure_agree_with_the_recorded_operations(study):
+    _, results = study
+    idle, loaded = (il.Result(results / name).operations for name in (STUDY, "capacity"))
+    latencies = idle.query("operation == 'pubcheck'").groupby("point")["latency_s"].mean()
+    points = loaded.groupby("point")
+    messages = loaded.query("operation == 'datasend'").groupby("point").size()
+    throughputs = rounded(messages / (points["end_s"].max() - points["start_s"].min()))
 
-    latency, throughput = load("readme-plot").draw(result).axes
+    latency, throughput = load("readme-plot").draw(results).axes
 
-    assert [rounded(line.get_ydata()) for line in latency.lines] == shown_rows("mean latency", "0s")
-    assert [rounded(line.get_ydata()) for line in throughput.lines] == shown_rows(
-        "throughput", "1s"
-    )
+    assert {*idle["outcome"], *loaded["outcome"]} == {"ok"}
+    assert rounded(latencies * 1e3) == sum(shown_latencies(), [])
+    assert shown_limits().items() <= set(zip(DEVICES, throughputs, strict=True))
+    assert [rounded(line.get_ydata()) for line in latency.lines] == shown_latencies()
+    assert [rounded(line.get_ydata()) for line in throughput.lines] == [throughputs]
 
 
 @pytest.mark.long
 def test_the_excerpt_on_batching_omits_no_caveat(tmp_path):
-    command, excerpt = blocks("console")[1].removeprefix("$ ").split("\n", 1)
+    command, excerpt = blocks("console")[2].removeprefix("$ ").split("\n", 1)
 
     output = type_command(command, tmp_path)
 
@@ -143,6 +148,7 @@ def test_the_own_protocol_takes_one_round_trip_and_tls_more_than_two(tmp_path):
     latencies = dict(re.findall(r"(?m)^(ours|tls) +([\d.]+) ", output))
     assert float(latencies["ours"]) == pytest.approx(round_trip, rel=0.1)
     assert float(latencies["tls"]) > 2 * round_trip
+    assert "{ours} ms for `ours` and {tls} ms for `tls`".format(**latencies) in README
 
 
 def test_the_lines_of_cpp_are_from_a_program_that_delivers_its_messages():
@@ -162,3 +168,4 @@ def test_the_python_program_prints_the_latency_and_the_rate_of_its_meters(tmp_pa
 
     rate = re.match(r"The mean latency is \d+ ms, the throughput is ([\d.]+) messages", output)[1]
     assert float(rate) == pytest.approx(20 / 10, rel=0.1)  # meters, and seconds between readings
+    assert f"`{output.partition(',')[0]}`" in README
