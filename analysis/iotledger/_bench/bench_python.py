@@ -76,7 +76,7 @@ def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
         second = ask(
             Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"]
         )
-        for table in Path(cpp).iterdir():
+        for table in Path(cpp).glob("*.csv"):
             if table.read_bytes() != Path(python, table.name).read_bytes():
                 raise BenchError(
                     f"the meters in C++ and in Python wrote different versions of {table.name}"
