@@ -1,4 +1,4 @@
-# This needs about 8 GB of memory and two minutes. To see how the times grow from 1,000 devices on,
+# This needs about 10 GB of memory and two minutes. To see how the times grow from 1,000 devices on,
 # with one broker and with sixteen, add:
 #   --jobs 1 --set 'sweep={ mqtt.bridgedBrokers: [0, 16], keyVerification.devices: [1000, 10000, 100000, 1000000] }'
 name: million-devices
