@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Any
 
 # CPU time [s] per unit of each kind of work in `amounts`, at packet level and at message level.
-# tools/fit_effort.py has fitted them to runs on a 2.0 GHz Xeon; doc/writing.rst has the errors.
+# tools/fit_effort.py has fitted them to runs on a 2.0 GHz Xeon; doc/large-runs.rst has the errors.
 # Keys, notifications and receptions were fitted at packet level only.
 SECONDS = {
     "run": (0.048, 0.076),
