@@ -129,7 +129,7 @@ CoreScheduler::SetFlow(RunQueue& queue, const TaskFlow& flow)
         queue.fluid = std::make_unique<FluidQueue>();
         m_withFluid.push_back(&queue);
     }
-    queue.SetFlow(GetNow(), flow);
+    m_totals.served += queue.SetFlow(GetNow(), flow).GetDouble();
     Dispatch(queue);
     m_changed();
 }
@@ -261,7 +261,6 @@ CoreScheduler::Run(RunQueue& queue)
     if (work.kind == RunQueue::Work::Kind::TASK)
     {
         m_totals.waited += static_cast<double>(DirectSimulator::GetSteps() - work.queued);
-        m_totals.served += static_cast<double>(run.GetTimeStep());
         if (queue.fluid && !work.begun)
         {
             const Time ahead = queue.TakeFluidBacklog(GetNow(), work);
@@ -269,6 +268,7 @@ CoreScheduler::Run(RunQueue& queue)
             m_totals.waited += ahead.GetDouble();
             run += ahead;
         }
+        m_totals.served += static_cast<double>(run.GetTimeStep());
     }
     if (!work.begun)
     {

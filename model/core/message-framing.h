@@ -77,11 +77,6 @@ class StreamFraming : public MessageFraming
     {
         return MAX_PIECE;
     }
-
-    bool IsOneMessage(const SharedBytes& bytes) const override
-    {
-        return !bytes.IsEmpty() && bytes.GetSize() <= MAX_PIECE;
-    }
 };
 
 } // namespace iotledger

@@ -15,12 +15,14 @@ namespace ns3
 namespace iotledger
 {
 
-void
+Time
 RunQueue::SetFlow(Time now, const TaskFlow& flow)
 {
     fluid->SetFlow(now, flow, {wakeUpCost + sleepCost, coldCost, coldAfter});
-    const Time busy = fluid->GetBusyTime(now);
-    m_untilCollection -= busy - std::exchange(m_fluidCounted, busy);
+    const Time busy = fluid->GetBusyTime(now) - m_fluidCounted;
+    m_fluidCounted += busy;
+    m_untilCollection -= busy;
+    return busy;
 }
 
 Time

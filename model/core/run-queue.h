@@ -82,7 +82,8 @@ class RunQueue : public SimpleRefCount<RunQueue>
     std::unique_ptr<FluidQueue> fluid; //!< null until the process gets a TaskFlow
 
     /// Gives the fluid its next flow, and counts the last one towards the next collection.
-    void SetFlow(Time now, const TaskFlow& flow);
+    /// @return [core-time] that the last one took on idle cores
+    Time SetFlow(Time now, const TaskFlow& flow);
 
     bool HasWork() const
     {

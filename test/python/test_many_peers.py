@@ -95,6 +95,17 @@ def test_the_load_agrees_where_no_batch_timeout_hides_the_peers_work(host):
     assert figures["load"] == pytest.approx(figures["messages"], rel=0.05)
 
 
+@pytest.mark.long
+def test_on_a_busy_shared_host_the_load_takes_up_to_a_tenth_more_cpu_time():
+    hosts = {"peer": {"cores": 7, "speed": 2.4, "shared": True}}
+
+    exact, charged = (measure(il.run(ledger([60], mode, 450, 30, hosts=hosts))) for mode in MODES)
+
+    print({name: f"{charged[name] / exact[name] - 1:+.1%}" for name in exact})
+    assert charged.pop("cpu") == pytest.approx(exact.pop("cpu"), rel=0.1)
+    assert charged == pytest.approx(exact, rel=0.05)
+
+
 # The last alive message is up to 5 s older than the fault, and expires after 25 s, which a peer
 # checks every 5 s. From then on, the gateway knows that no peer of Org2 can endorse.
 @pytest.mark.filterwarnings("ignore:waited for peer1.org2")

@@ -306,7 +306,7 @@ GrpcClient::Connect()
         GrpcConnection::Owner{[this] { HandleReady(); },
                               nullptr,
                               [this](const std::string& reason) { HandleEnded(reason); }});
-    m_connection->Open(m_transport->Connect(m_node, m_remote, std::make_shared<StreamFraming>()));
+    m_connection->Open(m_transport->Connect(m_node, m_remote, std::make_shared<GrpcFraming>()));
 }
 
 void

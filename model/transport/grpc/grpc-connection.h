@@ -15,6 +15,7 @@
 #include "ns3/grpc-headers.h"
 #include "ns3/grpc-stream.h"
 #include "ns3/message-channel.h"
+#include "ns3/message-framing.h"
 #include "ns3/nstime.h"
 
 #include <cstdint>
@@ -40,6 +41,16 @@ struct GrpcSettings
     Time keepaliveTimeout;                    //!< longest wait for the answer to that PING
     Time connectTimeout;                      //!< longest time until it is up; zero: any
     Time minPingInterval;                     //!< server: between a client's PINGs; zero: any
+};
+
+/// The StreamFraming of gRPC's channels. It measures a shared block without copying it.
+class GrpcFraming final : public StreamFraming
+{
+  public:
+    bool IsOneMessage(const SharedBytes& bytes) const override
+    {
+        return !bytes.IsEmpty() && bytes.GetSize() <= MAX_PIECE;
+    }
 };
 
 /**

@@ -169,7 +169,7 @@ GrpcServer::Listen(Ptr<Transport> transport, Ptr<Node> node, uint16_t port)
     m_port = port;
     m_transport->Listen(m_node,
                         m_port,
-                        std::make_shared<StreamFraming>(),
+                        std::make_shared<GrpcFraming>(),
                         [this](Ptr<MessageChannel> channel) { Accept(channel); });
 }
 

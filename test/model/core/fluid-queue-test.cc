@@ -155,6 +155,19 @@ TEST(FluidQueue, SlowsOtherTasksByItsShareOfTheCore)
     EXPECT_NEAR(end.GetSeconds(), 0.2 / (1 - 0.6), 0.005);
 }
 
+TEST(FluidQueue, CountsAsServiceOnIdleCoresAndAheadOfTasks)
+{
+    ProcessWorld world(1);
+    const auto process = world.MakeProcess();
+    process->SetFlow(MakeTaskFlow(0.4));
+    process->Submit(MilliSeconds(10), [&] { process->Submit(MilliSeconds(10), nullptr); });
+
+    RunFluidUntil(Seconds(1));
+    process->SetFlow(MakeTaskFlow(0.4));
+
+    EXPECT_NEAR(process->GetHost()->GetTotals().served, Seconds(0.42).GetDouble(), 1000);
+}
+
 // Go looks at the line of returning threads after so many tasks, and the fluid's are tasks too.
 TEST(FluidQueue, ItsTasksGiveAReturningThreadItsTurn)
 {

@@ -62,6 +62,28 @@ TEST(MessageAssembler, SeveralMessagesInOnePieceAreToldApart)
     EXPECT_EQ(TakeAll(assembler), MESSAGES);
 }
 
+TEST(MessageAssembler, FollowsASubclassOfStreamFraming)
+{
+    class Pairs : public StreamFraming
+    {
+        Extent Measure(const uint8_t* /* data */, std::size_t /* size */) const override
+        {
+            return {Verdict::KNOWN, 2};
+        }
+
+        std::size_t GetHeaderLimit() const override
+        {
+            return 1;
+        }
+    };
+
+    MessageAssembler assembler(std::make_shared<Pairs>());
+
+    assembler.Add(SharedBytes(std::string("abcdef")));
+
+    EXPECT_EQ(TakeAll(assembler).size(), 3U);
+}
+
 TEST(MessageAssembler, PiecesOfAnySizeGiveTheSameMessages)
 {
     const auto stream = MakeStream();

@@ -137,6 +137,18 @@ TEST_F(MspManagerTest, ForgetsWithItsDefinitions)
     EXPECT_FALSE(msps.Deserialize(m_serialized, MspManager::NO_TIME));
 }
 
+TEST_F(MspManagerTest, IgnoresTheFindingsOfANodeWithOtherDefinitions)
+{
+    MspManager behind(m_consortium.MakeConfig().GetMsps());
+    m_consortium.org1.Revoke(m_client.GetIdentity(), FABRIC_EPOCH);
+    MspManager current(m_consortium.MakeConfig().GetMsps());
+    MspManager::Findings findings;
+
+    EXPECT_TRUE(behind.Deserialize(m_serialized, MspManager::NO_TIME, nullptr, findings));
+    EXPECT_FALSE(current.Deserialize(m_serialized, MspManager::NO_TIME, nullptr, findings));
+    EXPECT_TRUE(behind.Deserialize(m_serialized, MspManager::NO_TIME, nullptr, findings));
+}
+
 TEST_F(MspManagerTest, ChargesForTheCertificateOnce)
 {
     MspManager msps(m_consortium.MakeConfig().GetMsps());
