@@ -81,6 +81,30 @@ def test_the_merged_rows_of_a_deleted_point_are_not_given_up(quick, tmp_path):
         sweep(tmp_path, {DELAY: ["5ms", "7ms"]})
 
 
+def test_the_merged_rows_of_deleted_runs_are_not_given_up(quick, tmp_path):
+    sweep(tmp_path, FIRST)
+    before = read_tables(tmp_path)
+    shutil.rmtree(tmp_path / "0002-delay=9ms" / "run1")
+
+    with pytest.raises(FileExistsError, match="another scenario"):
+        sweep(tmp_path, LONGER)
+
+    assert read_tables(tmp_path) == before
+
+
+@pytest.mark.filterwarnings("ignore")
+@pytest.mark.parametrize("study", [{}, {"precision": "1%", "budget": "1ms"}])
+def test_a_warning_that_no_longer_applies_is_gone(quick, tmp_path, study):
+    def list_warned_keys(levels):
+        axes = {"traffic.publishers.qos": levels}
+        sweep(tmp_path, axes, mqtt={"maxInflightMessages": 5}, **study)
+        merge.rebuild(tmp_path)
+        return [warning.key for warning in il.Result(tmp_path).diagnostics]
+
+    assert "mqtt.maxInflightMessages" in list_warned_keys([0])
+    assert "mqtt.maxInflightMessages" not in list_warned_keys([0, 1])
+
+
 def press_ctrl_c_after(patch, module, names, count=1):
     """Have the signal arrive when some functions have returned so often."""
     calls = itertools.count(1)

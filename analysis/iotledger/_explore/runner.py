@@ -178,7 +178,8 @@ class Runner:
 
         They get a new process, since what a worker has cached depends on the number of workers.
         """
-        job = replace(self._job, identity=uuid.uuid4().hex)
+        patience = self._job.patience and SLOWDOWN * self._job.patience  # counting is slow
+        job = replace(self._job, identity=uuid.uuid4().hex, patience=patience)
         is_forked = self._method is Method.FORK
         starts_chaincode = self._has_programs and not job.keeps_programs
         try:

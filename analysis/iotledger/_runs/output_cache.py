@@ -86,7 +86,8 @@ def _describe_plan(plan: sweeps.Plan) -> object:
     """Return what tells two plans apart. The digest of a task covers the compiled simulator."""
     tasks = [(task.folder, task.digest, task.traces, task.run_point) for task in plan.tasks]
     inputs = [plan.inputs.of(scenario) for scenario in plan.resolved.values()]
-    return plan.scenario_yaml, tasks, inputs
+    warnings = [str(warning) for warning in plan.tasks[0].warnings]
+    return plan.scenario_yaml, tasks, inputs, warnings
 
 
 def _describe_program() -> object:

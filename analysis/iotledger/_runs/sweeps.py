@@ -342,6 +342,7 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         _name_others(plan, len(others), changed)
     for task in set(plan.tasks).difference(missing):
         add_modules(Path(task.folder), task.parcel.roots if task.parcel else ())
+        manifest.update_warnings(Path(task.folder), task.warnings)
     return missing
 
 

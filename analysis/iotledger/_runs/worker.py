@@ -102,6 +102,7 @@ def execute(task: WorkerTask, pipes: Sequence[int] = ()) -> None:
     facts = manifest.of_run(text, task.run, statistics, began, task.digest, task.traces,
                             warnings, task.written, task.origins,
                             Path(task.scenario).parent, task.known, task.components)
+    facts[manifest.SCENARIO_WARNINGS] = len(task.warnings)
     manifest.write(task.out, facts, manifest.files_in(task.out))
 
 

@@ -8,7 +8,6 @@ A point is known by the text of its stored scenario. Its number and its label ca
 
 from __future__ import annotations
 
-import contextlib
 from pathlib import Path
 from typing import Mapping, Sequence
 
@@ -36,6 +35,8 @@ def is_extended_by(
     stored = read_scenario(folder)
     last_runs = _find_last_runs(folder)
     if not stored or not last_runs or inputs.would_replace_recording(folder):
+        return False
+    if _has_deleted_runs(folder):  # the merged tables are their only copy
         return False
     asked = (stored.get("sweep") or {}).get("repetitions", 1)  # `precision` may have made more
     matches = match(folder, points)
@@ -98,12 +99,22 @@ def _label(name: str) -> str:
     return name.partition("-")[2]
 
 
+def _has_deleted_runs(folder: Path) -> bool:
+    """Return whether a finished sweep has merged a run whose own folder is gone."""
+    try:
+        facts = manifest.load(folder)
+    except manifest.ResultError:
+        return False
+    return not all(
+        (folder / point["folder"] / f"run{run}" / manifest.NAME).is_file()
+        for point in facts.get("points", ())
+        for run in range(1, point.get("runs", facts["repetitions"]) + 1)
+    )
+
+
 def _find_last_runs(folder: Path) -> dict[str, int]:
     """Return the number of the last finished run of each point that has any, by its folder."""
-    last_runs = {}
-    with contextlib.suppress(manifest.ResultError):  # the merged tables may be all that is left
-        facts = manifest.load(folder)
-        last_runs = {point["folder"]: facts["repetitions"] for point in facts.get("points", ())}
+    last_runs: dict[str, int] = {}
     for name in _list_points(folder):
         for run in (*folder.glob(f"{name}/run*"), *_locate_written(folder, name).glob("run*")):
             if (number := run.name.removeprefix("run")).isdecimal():

@@ -39,6 +39,7 @@ FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.cs
                "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
                "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
+SCENARIO_WARNINGS = "scenarioWarnings"  # of a run: how many of its first warnings came from reading the whole sweep
 TOTALS: dict[str, Callable[..., Any]] = {  # of a sweep's runs
     "wallSeconds": sum, "cpuSeconds": sum, "peakRssBytes": max, "eventsExecuted": sum, "simulatedSeconds": sum}
 
@@ -307,6 +308,17 @@ def _store(folder: Path, facts: Mapping[str, Any]) -> None:
         file.write("\n")
         file.flush()
         os.fsync(file.fileno())
+
+
+def update_warnings(folder: Path, warnings: Sequence[Diagnostic]) -> None:
+    """Gives a finished run the warnings of the sweep that reuses it, in place of those of the sweep that made it."""
+    facts = load(folder)
+    if (count := facts.get(SCENARIO_WARNINGS)) is None:  # an earlier release did not tell them from the run's own
+        return
+    lines = [*map(str, warnings), *facts["warnings"][count:]]
+    if lines != facts["warnings"]:
+        diagnostics = [*(warning.to_dict() for warning in warnings), *facts["diagnostics"][count:]]
+        _store(folder, {**facts, "warnings": lines, "diagnostics": diagnostics, SCENARIO_WARNINGS: len(warnings)})
 
 
 def link_files(folder: Path, source: Path, files: Mapping[str, Mapping[str, Any]]) -> None:
