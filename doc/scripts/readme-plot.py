@@ -37,7 +37,7 @@ def draw_latency(panel: Axes, study: il.Result) -> None:
     for style, (delay, curve) in zip("os^", rows.groupby("network.link.delay_s"), strict=True):
         label = f"{delay * 1e3:g} ms"
         panel.semilogx(curve[DEVICES], curve["mean"] * 1e3, marker=style, label=label)
-    panel.set(title="Key verification without load", ylabel="mean latency [ms]")
+    panel.set(title="One key verification per second", ylabel="mean latency [ms]")
     panel.legend(title="link delay", ncols=3, loc="upper left")
     format_panel(panel, rows)
 
@@ -53,7 +53,7 @@ def draw_throughput(panel: Axes, study: il.Result) -> None:
 
 
 def draw(results: Path) -> Figure:
-    """Returns a figure with the latency without load, and the throughput under overload."""
+    """Returns a figure with the latency at a light load, and the throughput under overload."""
     figure = Figure(figsize=(10, 3.3), layout="tight")
     latency, throughput = figure.subplots(1, 2)
     draw_latency(latency, il.Result(results / "latency-and-capacity"))

@@ -50,9 +50,8 @@ def shown_latencies():
 
 def shown_limits():
     """The highest throughputs that the text gives, by the number of devices."""
-    sentence = re.search(r"The limit is .*", README)[0].replace(",", "")
-    pairs = re.findall(r"([\d.]+) (?:per second )?with (\d+)", sentence)
-    return {int(devices): float(rate) for rate, devices in pairs}
+    pairs = re.findall(r"limits?\s([\d,]+) devices to (\d+(?:\.\d+)?)", README)
+    return {int(devices.replace(",", "")): float(rate) for devices, rate in pairs}
 
 
 def rounded(values):
@@ -122,6 +121,16 @@ def test_the_table_and_the_figure_agree_with_the_recorded_operations(study):
     assert shown_limits().items() <= set(zip(DEVICES, throughputs, strict=True))
     assert [rounded(line.get_ydata()) for line in latency.lines] == shown_latencies()
     assert [rounded(line.get_ydata()) for line in throughput.lines] == [throughputs]
+
+
+@pytest.mark.long
+def test_a_ten_times_longer_run_gives_the_same_latencies():
+    settings = {"keyVerification.duration": "300s", "sweep": {"keyVerification.devices": [30, 100]}}
+
+    rows = il.sweep(il.Scenario.load(STUDY, {**settings, "network.link.delay": "50ms"})).operations
+
+    latencies = rows.query("operation == 'pubcheck'").groupby("point")["latency_s"].mean()
+    assert list(latencies * 1e3) == pytest.approx(shown_latencies()[2][1:3], rel=0.02)
 
 
 @pytest.mark.long
