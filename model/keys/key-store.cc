@@ -295,6 +295,10 @@ KeyStore::GetOwners() const
 {
     const auto& all = m_pool->GetDirectory(m_kind).owners;
     std::vector<uint32_t> owners(all.begin(), all.begin() + m_known);
+    if (!std::is_sorted(owners.begin(), owners.end())) // preinstalled keys are in order
+    {
+        std::sort(owners.begin(), owners.end());
+    }
     for (const auto& [owner, key] : *m_others)
     {
         if (!IsWithin(owner, 0, m_known))
@@ -302,7 +306,7 @@ KeyStore::GetOwners() const
             owners.push_back(owner);
         }
     }
-    std::sort(owners.begin(), owners.end());
+    std::inplace_merge(owners.begin(), owners.begin() + m_known, owners.end());
     return owners;
 }
 
