@@ -105,6 +105,14 @@ def test_a_warning_that_no_longer_applies_is_gone(quick, tmp_path, study):
     assert "mqtt.maxInflightMessages" not in list_warned_keys([0, 1])
 
 
+@pytest.fixture(autouse=True)
+def handled_ctrl_c():
+    """A shell has its background jobs ignore the signal."""
+    previous = signal.signal(signal.SIGINT, signal.default_int_handler)
+    yield
+    signal.signal(signal.SIGINT, previous)
+
+
 def press_ctrl_c_after(patch, module, names, count=1):
     """Have the signal arrive when some functions have returned so often."""
     calls = itertools.count(1)
