@@ -171,11 +171,14 @@ def test_a_run_ends_although_a_node_is_never_thawed():
 @both
 @pytest.mark.parametrize("kind", ["freeze", "partition"])
 def test_raft_replaces_a_silent_leader_after_its_election_timeout(fidelity, kind):
-    text = LEDGER + "\nfabric.costs: none"
+    text = LEDGER.replace("txDuration: 25", "txDuration: 35") + "\nfabric.costs: none"
+    # After a partition, the old leader refuses transactions until TCP has retransmitted to it.
+    # Doubling from 0.2 s, the first retransmission after the 15 s comes at 25.4 s.
+    recovered = 27 if kind == "partition" else 16
     result = run(fidelity, {**freeze("leader", 3, 18), "type": kind}, text=text)
     (began,) = times(result, kind)
     elected = [time for time in times(result, "leader-elected") if time > began]
-    late = result.transactions[result.transactions["submit_s"] > began + 16]
+    late = result.transactions[result.transactions["submit_s"] > began + recovered]
 
     # etcd: 10 to 19 ticks of 500 ms since the last heartbeat, which is at most one tick old.
     assert len(elected) == 1 and 4.5 <= elected[0] - began <= 9.6
