@@ -72,13 +72,11 @@ class OutputCache:
         """
         parcels = {task.point: task.parcel for task in self._plan.tasks}
         digests = (run["digest"] for run in facts["runs"])
-        for point in facts["points"]:
-            parcel = parcels[point["point"]]
+        for point, run in manifest.list_runs(facts):
+            parcel = parcels[point]
             modules = parcel.folders if parcel else ()
-            for run in range(1, point.get("runs", facts["repetitions"]) + 1):
-                folder = self._plan.out / point["folder"] / f"run{run}"
-                if not manifest.is_finished(folder, next(digests), folders=modules):
-                    return False
+            if not manifest.is_finished(self._plan.out / run, next(digests), folders=modules):
+                return False
         return True
 
 

@@ -105,11 +105,7 @@ def _has_deleted_runs(folder: Path) -> bool:
         facts = manifest.load(folder)
     except manifest.ResultError:
         return False
-    return not all(
-        (folder / point["folder"] / f"run{run}" / manifest.NAME).is_file()
-        for point in facts.get("points", ())
-        for run in range(1, point.get("runs", facts["repetitions"]) + 1)
-    )
+    return not all((folder / run / manifest.NAME).is_file() for _, run in manifest.list_runs(facts))
 
 
 def _find_last_runs(folder: Path) -> dict[str, int]:

@@ -446,6 +446,15 @@ def check_file(path: Path, written: Mapping[str, Any], contents: bool = True) ->
                       f"{found}; running the scenario again recreates the file")
 
 
+def list_runs(facts: Mapping[str, Any]) -> list[tuple[int, Path]]:
+    """Return the point of each run that a sweep has merged, and its folder within the sweep's."""
+    runs = []
+    for point in facts.get("points", ()):
+        for run in range(1, point.get("runs", facts["repetitions"]) + 1):
+            runs.append((point["point"], Path(point["folder"], f"run{run}")))
+    return runs
+
+
 def is_finished(folder: str | Path, digest: str, traces: Traces | None = None,
                 contents: bool = True, folders: Sequence[str] = ()) -> bool:
     """Whether a folder holds the run that @p digest names, whole and made with today's profiles and code.
