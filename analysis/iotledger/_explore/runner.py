@@ -30,6 +30,7 @@ FAULT_LINES = re.compile(r"^faults:.*\n(?:[ -].*\n)*", re.MULTILINE)  # in a res
 # A run counts as endless after the longer of these.
 LEAST_PATIENCE = 60.0  # [s] of real time
 SLOWDOWN = 50  # times the real time of the run without added faults
+COUNTING_SLOWDOWN = 50  # the factor by which a run that counts its work may take longer still
 
 
 def make_job(scenario: Scenario, quantity: str) -> Job:
@@ -178,7 +179,9 @@ class Runner:
 
         They get a new process, since what a worker has cached depends on the number of workers.
         """
-        patience = self._job.patience and SLOWDOWN * self._job.patience  # counting is slow
+        patience = self._job.patience
+        if patience is not None:
+            patience *= COUNTING_SLOWDOWN
         job = replace(self._job, identity=uuid.uuid4().hex, patience=patience)
         is_forked = self._method is Method.FORK
         starts_chaincode = self._has_programs and not job.keeps_programs
