@@ -241,7 +241,7 @@ def sender(interval, qos=0, payload="100B", **more):
                 },
             ),
             20 / 0.1,
-            "network.link.delay",
+            "mqtt.maxInflightMessages",  # the broker's Receive Maximum
         ),
         (
             sender(
