@@ -254,11 +254,14 @@ def test_program_that_repeats_and_garbles_what_it_hears_does_not_end_other_parts
         20,
         "--set",
         "network.transport=tcp",
+        "--set",
+        "keyVerification.startTime=30s",  # or the rounds may end before the program subscribes
     ) as served:
         client = Client(served.port, "parrot").subscribe("#")
         client.socket.settimeout(3)
         heard = set()
-        while time.monotonic() < served.opened + 3:
+        subscribed = time.monotonic()  # generating real RSA keys can delay this by seconds
+        while time.monotonic() < subscribed + 3:
             try:
                 _, body = client.read()
             except TimeoutError:
