@@ -154,7 +154,12 @@ def find_changed_verdicts(steady: Steady, sampling: str, run: int = 1) -> Iterat
         second = _run(changed.settings(), run)
         for condition in _conditions(first, margin):
             before, after = _check(first, condition), _check(second, condition)
-            if before.passed != after.passed and not before.caveat:
+            if before.caveat or before.passed == after.passed:
+                continue
+            if after.caveat and changed.nodes != steady.nodes:  # a longer run has to settle it
+                longer = replace(changed, duration=LONGER * changed.duration)
+                after = _check(_run(longer.settings(), run), condition)
+            if before.passed != after.passed:
                 yield (
                     f"{change} changes a verdict: {condition}, with {before.judged} and then "
                     f"{after.error or after.judged}"
