@@ -65,8 +65,7 @@ def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
         violation = violations.get(point)
         overload = find_overload(tables, point)
         verdict = _decide(point_checks, violation, is_finished=not tables.unfinished)
-        # A longer run does not rescue a point whose queue keeps growing.
-        is_hopeless = verdict is Verdict.FAILS and overload and overload.is_unbounded
+        is_hopeless = overload and overload.is_unbounded and any(map(_stays_failed, point_checks))
         judgments[point] = Judgment(
             verdict,
             point_checks,
@@ -103,6 +102,14 @@ def _find_violations(tables: Tables) -> dict[int, str]:
                 where = f" (run {run})" if text and len(tables.runs[point]) > 1 else ""
                 violations[int(point)] = text + where
     return violations
+
+
+def _stays_failed(check: Check) -> bool:
+    """Return whether a clause fails, and a longer run in which a queue keeps growing fails it too.
+
+    A rate per second still rises to the capacity, as the start and the end of the run count less.
+    """
+    return check.fails and not check.clause.unit.endswith("/s")
 
 
 def _find_doubt(checks: Sequence[Check]) -> Check | None:
