@@ -207,6 +207,44 @@ ScenarioKey::RelievedByChange(std::string from, std::string to) const
                 {KeyLoad::NONE, KeyRelief::CHANGE, std::move(from), std::move(to), {}});
 }
 
+ScenarioKey
+ScenarioKey::Needs(const KeyNeed& need) const
+{
+    ScenarioKey key = *this;
+    key.m_needs.push_back(&need);
+    return key;
+}
+
+ScenarioKey
+ScenarioKey::AsLimit() const
+{
+    return With(&ScenarioKey::m_kind, KeyKind::LIMIT);
+}
+
+ScenarioKey
+ScenarioKey::AsTimer() const
+{
+    return With(&ScenarioKey::m_kind, KeyKind::TIMER);
+}
+
+ScenarioKey
+ScenarioKey::AsOutput() const
+{
+    return With(&ScenarioKey::m_kind, KeyKind::OUTPUT);
+}
+
+const std::vector<const KeyNeed*>&
+ScenarioKey::GetNeeds() const
+{
+    return m_needs;
+}
+
+KeyKind
+ScenarioKey::GetKind() const
+{
+    return m_kind;
+}
+
 const std::vector<KeyCondition>*
 ScenarioKey::FindUnmet(const ScenarioValue& map, const std::set<std::string>& assumed) const
 {

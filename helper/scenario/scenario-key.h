@@ -51,6 +51,7 @@ struct KeyCondition
 };
 
 struct FactorContext;
+struct KeyNeed;
 struct ProfileKind;
 struct ScenarioValue;
 
@@ -106,6 +107,15 @@ struct KeyTraits
 
     /// The kinds of waits.csv and the cause codes that need the opposite of DOUBLING or HALVING.
     std::vector<std::string> reversedFor;
+};
+
+/// Why a value that a node takes may still change no result of a run. @ingroup iot-ledger
+enum class KeyKind
+{
+    ORDINARY,
+    LIMIT,  //!< it matters only once the load reaches it
+    TIMER,  //!< it matters only if it expires, or after a failure
+    OUTPUT, //!< it decides what is recorded or printed, not what is simulated
 };
 
 /**
@@ -195,6 +205,17 @@ class ScenarioKey
     /// Declares that a key without a number is relieved by replacing one value with another.
     ScenarioKey RelievedByChange(std::string from, std::string to) const;
 
+    /// Says what a node must have to take the key's value; each call adds a demand. A value that
+    /// no node takes is warned of, and left out of parameters.csv. @param need a static object
+    ScenarioKey Needs(const KeyNeed& need) const;
+
+    ScenarioKey AsLimit() const;  //!< declares KeyKind::LIMIT
+    ScenarioKey AsTimer() const;  //!< declares KeyKind::TIMER
+    ScenarioKey AsOutput() const; //!< declares KeyKind::OUTPUT
+
+    const std::vector<const KeyNeed*>& GetNeeds() const; //!< by call of Needs
+    KeyKind GetKind() const;
+
     /// @param map has the keys that the conditions name
     /// @param assumed keys on which every condition holds
     /// @return the first conditions of OnlyWith of which none holds; null: the key has an effect
@@ -266,6 +287,8 @@ class ScenarioKey
     std::optional<ScenarioForm> m_singleForm;
     bool m_canStandAlone{false};
     KeyTraits m_traits;
+    std::vector<const KeyNeed*> m_needs;
+    KeyKind m_kind{KeyKind::ORDINARY};
 };
 
 } // namespace iotledger

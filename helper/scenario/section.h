@@ -24,6 +24,7 @@ class ScenarioParts;
 class ScenarioPoint;
 class TimerList;
 struct CostDescription;
+struct ScenarioUse;
 struct ScenarioValue;
 
 /**
@@ -129,6 +130,13 @@ class Section
                                                        const ScenarioValue& /* map */) const
     {
         return {};
+    }
+
+    /// Adds what the section's nodes use: their connections, and the operations that they compute.
+    virtual void DescribeUse(const ScenarioPoint& /* point */,
+                             const NetworkDescription& /* network */,
+                             ScenarioUse& /* use */) const
+    {
     }
 };
 

@@ -90,6 +90,14 @@ GetDiagnosticCodes()
             "A sweep that an earlier release stored may not give the points that it ran."},
         {Code::UNKNOWN_COSTS, "unknown-costs",
             "A run charged costs that were not measured for a host's profile."},
+        {Code::UNUSED_VALUE, "unused-value", "No node takes a value, at any point of the sweep."},
+        {Code::UNUSED_COST, "unused-cost", "Nothing charges the cost that is given for an operation."},
+        {Code::ASSUMED_UNIT, "assumed-unit",
+            "A data length in an operation's brackets has no unit, and is read as bytes."},
+        {Code::UNAVAILABLE_METRIC, "unavailable-metric",
+            "The scenario cannot have a metric that 'answer' or 'best' names."},
+        {Code::SHORT_TIMEOUT, "short-timeout",
+            "A timeout is shorter than the computation that it waits for."},
     };
     // clang-format on
     return codes;

@@ -67,6 +67,11 @@ enum class DiagnosticCode : uint8_t
     RELATED_SEEDS,
     STORED_SWEEP,
     UNKNOWN_COSTS,
+    UNUSED_VALUE,
+    UNUSED_COST,
+    ASSUMED_UNIT,
+    UNAVAILABLE_METRIC,
+    SHORT_TIMEOUT,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger
