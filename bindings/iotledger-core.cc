@@ -222,6 +222,8 @@ DescribeKeys()
     static_assert(std::size(LOADS) == static_cast<std::size_t>(KeyLoad::UNORDERED) + 1);
     constexpr const char* RELIEFS[]{"", "double", "halve", "add-3-db", "change"};
     static_assert(std::size(RELIEFS) == static_cast<std::size_t>(KeyRelief::CHANGE) + 1);
+    constexpr const char* KINDS[]{"", "limit", "timer", "output"};
+    static_assert(std::size(KINDS) == static_cast<std::size_t>(KeyKind::OUTPUT) + 1);
     Section::Get("platform"); // its component and those below have the classes of some attributes
     py::list rows;
     for (const auto& key : ScenarioSchema::GetKeys())
@@ -257,6 +259,7 @@ DescribeKeys()
         row["relief_change"] = traits.to.empty() ? std::vector<std::string>()
                                                  : std::vector{traits.from, traits.to};
         row["reversed_for"] = traits.reversedFor;
+        row["kind"] = KINDS[static_cast<int>(key.GetKind())];
         rows.append(row);
     }
     return rows;

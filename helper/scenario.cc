@@ -21,6 +21,7 @@
 #include "ns3/stored-sweep-check.h"
 #include "ns3/stored-sweep.h"
 #include "ns3/sweep-defaults.h"
+#include "ns3/unused-values.h"
 
 #include <algorithm>
 #include <iterator>
@@ -98,6 +99,7 @@ Scenario::Scenario(ScenarioValue written)
                                  GetName()));
     }
     Omissions omissions;
+    UnusedValues unused(m_written);
     std::vector<Diagnostic> reviewed;
     Time timeLimit; // the longest of any point
     PartialScenario partial;
@@ -105,6 +107,7 @@ Scenario::Scenario(ScenarioValue written)
         partial.AddOwnParts(checked.GetOwnParts());
         if (errors.IsEmpty())
         {
+            unused.AddPoint(checked);
             AddReview(checked, reviewed);
             omissions.Check(checked);
             timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
@@ -128,6 +131,12 @@ Scenario::Scenario(ScenarioValue written)
     {
         point->SetDefault("timeLimit", quantity::FormatTime(timeLimit));
     }
+    if (GetAxes().size() > 1) // Diagnose has not visited all their combinations
+    {
+        unused.AddRemainingPoints(m_written);
+    }
+    const auto untaken = unused.GetDiagnostics(m_diagnostics);
+    m_diagnostics.insert(m_diagnostics.end(), untaken.begin(), untaken.end());
     for (const auto* more :
          {&shared.warnings, &std::as_const(reviewed), &omissions.GetDiagnostics(), &changes})
     {

@@ -92,43 +92,44 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     section.keys = {
         Own("name", Form::TEXT, "scenario",
             "Name of the scenario and of its results folder. Default: the scenario file's name "
-            "without its extension.").NotSwept(),
+            "without its extension.").NotSwept().AsOutput(),
         Own("question", Form::TEXT, "",
             "The question that the scenario answers, shown first in the terminal and the report. "
             "The keys 'question', 'answer', 'require' and 'best' do not affect the simulation. A "
             "scenario does not inherit 'question', 'answer' and 'best' from a file that it "
-            "includes.").NotSwept(),
+            "includes.").NotSwept().AsOutput(),
         Structure("answer", Shape::NAMES, "a list of quantities such as [p95 latency, loss]",
             "The metrics that answer the scenario's question, with the main metric first. Metrics "
             "have the same names as in the conditions of 'require' and iot-ledger find, such as "
             "p95 latency. The default usually includes latency and throughput. In the default, "
             "loss (the failure rate) replaces throughput if the scenario has faults. If anything "
-            "fails, the loss is reported before any latency or throughput.").Optional().NotSwept(),
+            "fails, the loss is reported before any latency or throughput.").Optional().NotSwept()
+            .AsOutput(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "
-            "condition inherited from an included file.").NotSwept(),
+            "condition inherited from an included file.").NotSwept().AsOutput(),
         Own("best", Form::TEXT, "",
             "Asks for the best point of a sweep: lowest or highest, and a metric, such as lowest "
             "p95 latency. The word among can follow, with the swept keys to choose among; each "
             "combination of the other swept keys then has its own best point. Default, or none: "
-            "no point is called the best.").NotSwept(),
+            "no point is called the best.").NotSwept().AsOutput(),
         Own("precision", Form::NUMBER, "0",
             "Adds repetitions, and lengthens a steady load, until the condition of 'require' is "
             "decided for the long run. Without a condition, runs are added until the 95 % "
             "confidence interval of each figure of the answer is within this fraction of its "
             "value, such as 5%. The value 0 runs the scenario as written.")
-            .Optional().NotSwept(),
+            .Optional().NotSwept().AsOutput(),
         Own("budget", Form::TIME, "60s",
             "Estimated CPU time that 'precision' may spend on each point of a sweep. Default: one "
             "minute, or about 50 runs of the scenario if that is more.")
-            .AtLeast(MilliSeconds(1)).Optional().NotSwept(),
+            .AtLeast(MilliSeconds(1)).Optional().NotSwept().AsOutput(),
         Own("check", Form::TEXT, "none",
             "A Python function that judges each run, such as design:check for the function check "
             "in design.py. It gets the run's result, and returns None if all is well, or else a "
             "text such as 'overcharged: 25 kWh billed'. The exit code is then 1. The value none "
             "removes a check inherited from an included file.")
-            .WithChoices({"none"}).OrOwn("check").Optional().NotSwept(),
+            .WithChoices({"none"}).OrOwn("check").Optional().NotSwept().AsOutput(),
         Own("seed", Form::COUNT, "1",
             "Seed of all random number streams. The numbers of different seeds are related; for "
             "independent draws, use sweep.repetitions.").UpTo(LARGEST_SEED),
@@ -136,16 +137,17 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "Simulated time at which a run ends, even if operations are still pending. Default: "
             "one day. If the scenario's durations (such as traffic.duration), timeouts and latest "
             "faults[].until add up to more than half a day, the default is that sum plus one day.")
-            .AtLeast(NanoSeconds(1)),
+            .AtLeast(NanoSeconds(1)).AsLimit(),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
-            "included file.").NotSwept(),
+            "included file.").NotSwept().AsOutput(),
         Structure("sweep", Shape::OWN, "a map",
             "Parameter sweep: keys with lists of values. Each combination of values is one point "
-            "of the sweep. As with --set, a key can be abbreviated or select a list entry."),
+            "of the sweep. As with --set, a key can be abbreviated or select a list entry.")
+            .AsOutput(),
         Own("sweep.repetitions", Form::COUNT, "1",
             "Number of runs for each point of the sweep (each combination of values). The runs of "
-            "a point use different random numbers."),
+            "a point use different random numbers.").AsOutput(),
         Structure("faults", Shape::LIST, "a list of faults such as [{ type: crash, node: broker }]",
             "Faults to inject during a run: failures, attacks and planned changes.")
             .AsLoad(Load::UNORDERED),
@@ -159,10 +161,10 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             .AsLoad(Load::UNORDERED),
         Own("faults[].until", Form::TIME, "0s",
             "End time of the fault, measured from the same moment as its start time (faults[].at). "
-            "Default: the fault does not end by itself.").Optional().AsLoad(),
+            "Default: the fault does not end by itself.").Optional().AsLoad().AsTimer(),
         Own("faults[].duration", Form::TIME, "0s",
             "How long the fault lasts, instead of its end time (faults[].until). A change of the "
-            "start time then moves the whole fault.").Optional().AsLoad(),
+            "start time then moves the whole fault.").Optional().AsLoad().AsTimer(),
         Own("faults[].node", Form::TEXT, "leader",
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A wildcard pattern "
             "(peer*.org3), a role (peer) or the name of a device group selects all matching nodes "

@@ -6,8 +6,10 @@
 
 #include "ns3/authentication-rows.h"
 #include "ns3/group-name.h"
+#include "ns3/key-needs.h"
 #include "ns3/node-group.h"
 #include "ns3/scenario-parts.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -72,13 +74,21 @@ DescribeAuthentication()
     const KeyCondition udp{"authentication.transport", "udp"};
     const KeyCondition tls{"authentication.scheme", "tls"};
     SectionDescription section{"authentication", {}};
+    static const KeyNeed step{
+        [](const ValueContext& value) { return !value.use.roles.at(value.name).idle; },
+        {"no effect, because no step names this party", "give it a step, or remove it"}};
+    static const KeyNeed ownScheme{
+        [](const ValueContext& value) {
+            return value.point.GetText("authentication.scheme") != "tls";
+        },
+        {"no effect on the scheme tls, which uses TCP"}};
     // clang-format off
     section.keys = {
         Structure("authentication.parties", Shape::FREE, "a map such as { sensor: 200, server: 1 }",
             "The number of nodes of each party. For example, the nodes of a party named sensor are "
             "sensor1, sensor2 …, and the entry hosts.sensor configures their machines. The party "
             "authentication.device has the link network.link, and the others have network.trunk.")
-            .AsLoad(),
+            .AsLoad().Needs(step),
         Structure("authentication.schemes", Shape::FREE, "a map of lists of steps, by name",
             "The protocols, each a list of up to 32 steps. A step has the party that takes it "
             "(from), and can have its operations with their counts (compute), a further CPU time "
@@ -101,11 +111,12 @@ DescribeAuthentication()
             .WithChoices({"udp", "tcp", "mqtt"}),
         Attribute("authentication.connection", options, "Connection").WithChoices({"new", "open"})
             .OnlyWith({{"authentication.transport", "tcp"}, tls}).RelievedByChange("new", "open"),
-        Attribute("authentication.timeout", options, "Timeout").RelievedBy(Relief::DOUBLING),
+        Attribute("authentication.timeout", options, "Timeout").RelievedBy(Relief::DOUBLING)
+            .AsTimer(),
         Attribute("authentication.udp.retransmissionTimeout", options, "RetransmissionTimeout")
-            .OnlyWith({udp}).RelievedBy(Relief::HALVING),
+            .OnlyWith({udp}).RelievedBy(Relief::HALVING).Needs(ownScheme).AsTimer(),
         Attribute("authentication.udp.retransmissions", options, "Retransmissions")
-            .OnlyWith({udp}).RelievedBy(Relief::DOUBLING),
+            .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
         Own("authentication.tls.server", Form::TEXT, "",
             "The party that is the server in the scheme tls. Default: the last party that the first "
             "of the other schemes in alphabetical order reaches.").Optional().OnlyWith({tls}),

@@ -8,6 +8,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/error-recovery.h"
+#include "ns3/key-needs.h"
 #include "ns3/name-list.h"
 #include "ns3/node-plan.h"
 #include "ns3/run-length.h"
@@ -248,6 +249,51 @@ AddAuthenticationWork(ScenarioPoint& point)
     point.AddWork(work);
 }
 
+/// Says what the parties use. The tables of costs have every scheme, not only the simulated one.
+void
+DescribePartyUse(const ScenarioPoint& point, ScenarioUse& use)
+{
+    using Connections = RoleUse::Connections;
+    const auto& settings = point.Get<AuthenticationSettings>();
+    for (const auto& [party, count] : settings.parties)
+    {
+        use.roles[party].connections = Connections::NONE;
+        use.roles[party].idle = {"no effect, because no step names the party " + party,
+                                 "give it a step, or remove it from authentication.parties"};
+    }
+    for (const auto& [name, scheme] : settings.schemes)
+    {
+        for (const auto& party : scheme.GetParties())
+        {
+            use.roles[party].idle.reset();
+        }
+        for (const auto& step : scheme.GetSteps())
+        {
+            const auto operations = ListKeys(step.compute);
+            use.roles[step.from].operations.insert(operations.begin(), operations.end());
+        }
+    }
+    const AuthenticationScheme chosen = settings.GetChosen();
+    const bool usesTcp = point.GetText(AUTHENTICATION + "transport") == "tcp";
+    for (const auto& party : chosen.GetParties())
+    {
+        use.roles[party].idle.reset();
+        use.roles[party].connections = settings.chosen == AuthenticationSettings::TLS
+                                           ? Connections::TLS
+                                       : settings.UsesBroker(point) ? Connections::TRANSPORT
+                                       : usesTcp                    ? Connections::TCP
+                                                                    : Connections::NONE;
+    }
+    for (const auto& step : chosen.GetSteps())
+    {
+        if (!step.to.empty() && !settings.UsesBroker(point))
+        {
+            use.roles[step.from].partners.insert(step.to);
+            use.roles[step.to].partners.insert(step.from);
+        }
+    }
+}
+
 class AuthenticationSection : public Section
 {
   public:
@@ -289,15 +335,6 @@ class AuthenticationSection : public Section
         point.Attempt({}, [&] { CheckSchemeCosts(point); });
         AddAuthenticationWork(point);
         const auto& settings = point.Get<AuthenticationSettings>();
-        if (point.FindWritten("network.transport") && point.GetText("network.transport") == "tls" &&
-            settings.chosen != AuthenticationSettings::TLS && !point.GetValue().Find("mqtt") &&
-            !point.GetValue().Find("fabric"))
-        {
-            point.Warn(DiagnosticCode::NO_EFFECT,
-                       "network.transport",
-                       "a scheme uses TLS only with authentication.transport: mqtt",
-                       "for a TLS handshake as a rival, use scheme: tls");
-        }
         if (settings.schemes.size() > 1 && !point.FindWritten(AUTHENTICATION + "scheme"))
         {
             auto names = ScenarioValue::MakeList({});
@@ -327,6 +364,13 @@ class AuthenticationSection : public Section
     void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
     {
         DescribeSchemes(point, network);
+    }
+
+    void DescribeUse(const ScenarioPoint& point,
+                     const NetworkDescription& /* network */,
+                     ScenarioUse& use) const override
+    {
+        DescribePartyUse(point, use);
     }
 };
 

@@ -52,8 +52,8 @@ std::string NameStep(const std::string& scheme, std::size_t step, const std::str
 AuthenticationScheme ReadScheme(const ScenarioEntry& scheme,
                                 const std::vector<std::string>& parties);
 
-/// Refuses an operation of a scheme for which a node of its party has no cost, and warns of given
-/// costs that the steps spell in another way. Internal. @throws ScenarioError
+/// Refuses an operation of a scheme for which a node of its party has no cost. Internal.
+/// @throws ScenarioError
 void CheckSchemeCosts(ScenarioPoint& point);
 
 /// Adds scheme_steps.csv and scheme_operations.csv, which need no simulation, to a description.

@@ -6,8 +6,6 @@
 
 #include "ns3/authentication-section.h"
 #include "ns3/diagnostic-code.h"
-#include "ns3/name-list.h"
-#include "ns3/near-names.h"
 #include "ns3/network-section.h"
 #include "ns3/operation-cost.h"
 #include "ns3/post-quantum.h"
@@ -147,26 +145,6 @@ WarnOfUnlikeHosts(ScenarioPoint& point, const std::string& party)
     }
 }
 
-/// Warns of the entries of a map of given costs that the steps spell in another way.
-void
-WarnOfUnusedCosts(const ScenarioFields& fields,
-                  const std::string& field,
-                  const std::vector<std::string>& used)
-{
-    const auto* costs = fields.FindWritten(field);
-    for (const auto& name : costs ? costs->entries : std::vector<ScenarioEntry>())
-    {
-        const auto meant = IsAmong(name.key, used) ? "" : FindOtherSpelling(name.key, used);
-        if (!meant.empty())
-        {
-            fields.Warn(DiagnosticCode::NO_EFFECT,
-                        field,
-                        "no step names " + name.key,
-                        "did you mean '" + meant + "'?");
-        }
-    }
-}
-
 } // namespace
 
 void
@@ -191,20 +169,6 @@ CheckSchemeCosts(ScenarioPoint& point)
     {
         CheckTlsTimes(point, settings.device, false);
         CheckTlsTimes(point, settings.tlsServer, true);
-    }
-    std::vector<std::string> used;
-    for (const auto& [name, scheme] : settings.schemes)
-    {
-        for (const auto& step : scheme.GetSteps())
-        {
-            const auto operations = ListKeys(step.compute);
-            used.insert(used.end(), operations.begin(), operations.end());
-        }
-    }
-    WarnOfUnusedCosts(point, "crypto.operations", used);
-    for (const auto& host : point.GetEntries("hosts"))
-    {
-        WarnOfUnusedCosts(host, "operations", used);
     }
 }
 

@@ -16,6 +16,7 @@
 #include "ns3/network-description.h"
 #include "ns3/process.h"
 #include "ns3/random-variable-stream.h"
+#include "ns3/run-statistics.h"
 #include "ns3/scenario-point.h"
 #include "ns3/sending-period.h"
 #include "ns3/simulation.h"
@@ -147,6 +148,19 @@ DevicePart::Write(const std::string& folder) const
         costs.AddRows(computations, m_network.run);
     }
     computations.Write(folder + "/computations.csv");
+}
+
+void
+DevicePart::Describe(RunStatistics& statistics) const
+{
+    std::map<std::string, std::set<std::string>> computed; // by group
+    for (const auto& [users, costs] : m_costs)
+    {
+        const auto operations = costs.ListOperations();
+        computed[users.first].insert(operations.begin(), operations.end());
+    }
+    const auto warnings = FindUnchargedCosts(m_network.scenario, *m_network.description, computed);
+    statistics.diagnostics.insert(statistics.diagnostics.end(), warnings.begin(), warnings.end());
 }
 
 void

@@ -60,6 +60,7 @@ class DevicePart : public SimulationPart
     void Visit(const Visitor& visitor) const override;
     void Halt() override;
     void Write(const std::string& folder) const override;
+    void Describe(RunStatistics& statistics) const override;
     void Dispose() override;
 
     // For a part that gives the devices access to something more.

@@ -6,8 +6,10 @@
 
 #include "ns3/devices-rows.h"
 #include "ns3/group-name.h"
+#include "ns3/key-needs.h"
 #include "ns3/own-parts.h"
 #include "ns3/scenario-parts.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 #include <vector>
@@ -51,6 +53,11 @@ DescribeDevices()
 {
     using namespace keytable;
     SectionDescription section{"devices", {}};
+    static const KeyNeed keys{
+        [](const ValueContext& value) { return value.point.Has("keyVerification"); },
+        UnlessImplied("no effect without the section keyVerification")};
+    static const KeyNeed ledger{[](const ValueContext& value) { return value.point.Has("fabric"); },
+                                UnlessImplied("no effect without the section fabric or platform")};
     // clang-format off
     section.keys = {
         Structure("devices", Shape::NAMED, "a map of groups by name, such as { meter: { program: plant:meter } } "
@@ -66,7 +73,7 @@ DescribeDevices()
         Own("devices.startTime", Form::TIME, "",
             "When the programs start, measured from the start of the run. They still wait for a "
             "ledger (see devices.duration). Default: when the bridges and gateways are ready.")
-            .Optional(),
+            .Optional().AsTimer(),
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects to its MQTT broker after a random delay, drawn uniformly between "
             "0 and this value. The start of the device's program is delayed by the same amount, "
@@ -88,7 +95,7 @@ DescribeDevices()
         Own("devices.*.lastingSession", Form::FLAG, "false",
             "Whether the devices use persistent sessions, which the broker keeps while a device is "
             "disconnected. QoS 1 and 2 messages to and from a device can then be delivered after "
-            "it reconnects."),
+            "it reconnects.").AsTimer(),
         Own("devices.*.broker", Form::TEXT, "",
             "The broker that the devices connect to: broker, or a bridged broker such as "
             "broker1. Default: they are assigned round-robin to the bridged brokers, if "
@@ -97,10 +104,10 @@ DescribeDevices()
             "Whether the devices take part in key verification, if the scenario has a "
             "keyVerification section. Devices that take part have key pairs, answer other devices' "
             "verification requests, and can verify keys. The devices never take part if the "
-            "verification strategy is ledger."),
+            "verification strategy is ledger.").Needs(keys),
         Own("devices.*.ledger", Form::FLAG, "true",
             "Whether the devices are Fabric clients that can call the ledger. This key applies if "
-            "the scenario has a fabric or platform section."),
+            "the scenario has a fabric or platform section.").Needs(ledger),
         Own("devices.*.organization", Form::TEXT, "",
             "Name of the organization that issues the devices' identities, such as Org2. The "
             "devices use that organization's first channel. Each device uses one of the "
@@ -109,7 +116,7 @@ DescribeDevices()
         Structure("devices.*.attributes", Shape::OWN, "a map",
             "Attributes in the devices' Fabric certificates, such as { role: meter }. These "
             "attributes override fabric.organizations[].attributes.")
-            .Optional(),
+            .Optional().Needs(ledger),
     };
     // clang-format on
     section.events.push_back({"never-started",

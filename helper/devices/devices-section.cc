@@ -6,6 +6,7 @@
 
 #include "devices-section.h"
 
+#include "ns3/key-needs.h"
 #include "ns3/key-verification-section.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
@@ -164,6 +165,16 @@ class DevicesSection : public Section
         point.AddWork(
             {CountNodes(groups) * GUESSED_RATE * point.GetLength("devices.duration").GetSeconds(),
              0});
+    }
+
+    void DescribeUse(const ScenarioPoint& point,
+                     const NetworkDescription& /* network */,
+                     ScenarioUse& use) const override
+    {
+        for (const auto& group : point.Get<DeviceSettings>().groups)
+        {
+            use.roles[group.name].runsProgram = true;
+        }
     }
 
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override

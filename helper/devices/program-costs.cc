@@ -7,6 +7,10 @@
 #include "program-costs.h"
 
 #include "ns3/devices-rows.h"
+#include "ns3/name-list.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-schema.h"
+#include "ns3/value-takers.h"
 
 #include <algorithm>
 #include <utility>
@@ -73,6 +77,12 @@ ProgramCosts::AddRows(CsvTable& computations, uint64_t run) const
     }
 }
 
+std::vector<std::string>
+ProgramCosts::ListOperations() const
+{
+    return ListKeys(m_costs);
+}
+
 Time
 ProgramCosts::Draw(const OperationCost& cost, uint64_t count)
 {
@@ -90,6 +100,41 @@ ProgramCosts::Draw(const OperationCost& cost, uint64_t count)
         throw std::invalid_argument("expected operations that take at most 100 days");
     }
     return count == draws ? sum : Seconds(sum.GetSeconds() * factor);
+}
+
+std::vector<Diagnostic>
+FindUnchargedCosts(const ScenarioPoint& point,
+                   const NetworkDescription& network,
+                   const std::map<std::string, std::set<std::string>>& computed)
+{
+    const ValueTakers beforeRun(point, network);
+    ValueTakers afterRun = beforeRun;
+    for (const auto& [group, operations] : computed)
+    {
+        afterRun.SetComputed(group, operations);
+    }
+    std::vector<Diagnostic> warnings;
+    const auto check = [&](const std::string& prefix, ValuePlace place) {
+        const auto& needs = ScenarioSchema::Get(place.section + "." + place.field).GetNeeds();
+        const auto costs = GetField(*place.map, place.field);
+        for (const auto& cost : costs.entries)
+        {
+            place.name = cost.key;
+            const auto disuse = afterRun.Find(place, needs).disuse;
+            if (disuse && !beforeRun.Find(place, needs).disuse)
+            {
+                const auto key = prefix + "." + place.field + "." + cost.key;
+                warnings.push_back(
+                    Diagnostic::Because(disuse->code, {}, key, disuse->reason, disuse->hint));
+            }
+        }
+    };
+    check("crypto", {"crypto", "", point.Find("crypto"), "operations"});
+    for (const auto& [name, location, host] : point.Find("hosts")->entries)
+    {
+        check("hosts." + name, {"hosts.*", name, &host, "operations"});
+    }
+    return warnings;
 }
 
 } // namespace iotledger

@@ -14,12 +14,17 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
 namespace iotledger
 {
+
+class NetworkDescription;
+class ScenarioPoint;
 
 /**
  * @ingroup iot-ledger
@@ -40,6 +45,7 @@ class ProgramCosts
     Time Charge(const DeviceNode::Counts& operations, Time time);
 
     void AddRows(CsvTable& computations, uint64_t run) const;
+    std::vector<std::string> ListOperations() const; //!< @return the names that were charged
 
   private:
     struct Total
@@ -57,6 +63,13 @@ class ProgramCosts
     std::map<std::string, OperationCost> m_costs; //!< by name
     std::map<std::string, Total> m_totals;        //!< by name; empty for the programs' own times
 };
+
+/// @return a warning for each given cost that only device programs could have been charged, and
+/// that none was. Internal. @param computed the names of their operations, by group
+std::vector<Diagnostic> FindUnchargedCosts(
+    const ScenarioPoint& point,
+    const NetworkDescription& network,
+    const std::map<std::string, std::set<std::string>>& computed);
 
 } // namespace iotledger
 } // namespace ns3

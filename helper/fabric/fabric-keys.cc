@@ -9,10 +9,15 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/fabric-rows.h"
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
+#include "ns3/network-description.h"
 #include "ns3/own-consensus.h"
 #include "ns3/own-parts.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-schema.h"
+#include "ns3/shape-check.h"
 
 namespace ns3
 {
@@ -24,6 +29,42 @@ NeedsPlatformChaincode(const ScenarioParts& parts)
 {
     return parts.Has("platform") || parts.Has("keyLedger");
 }
+
+namespace
+{
+
+bool
+HasRealChaincode(const ValueContext& value)
+{
+    const auto& key = ScenarioSchema::Get("fabric.chaincode");
+    bool isReal = NamesProgram(key, value.point.GetText(key.GetName()));
+    for (const auto& further : value.point.GetEntries("fabric.chaincodes"))
+    {
+        isReal = isReal || NamesProgram(key, further.GetText("chaincode"));
+    }
+    return isReal;
+}
+
+/// @return whether a chaincode has collections, or is one that can write to the implicit ones.
+bool
+MayHavePrivateData(const ValueContext& value)
+{
+    const auto& point = value.point;
+    return point.Find("fabric.collections") || !point.GetEntries("fabric.chaincodes").empty() ||
+           !IsAmong(point.GetText("fabric.chaincode"),
+                    {"asset-transfer-basic", "iot-service-platform"});
+}
+
+/// @return whether an operation names the chaincode of an entry, or the user's code may call it.
+bool
+MayBeCalled(const ValueContext& value)
+{
+    const auto& point = value.point;
+    return value.use.calledNames.count(value.label) > 0 || !point.GetOwnParts().empty() ||
+           point.Has("serve") || point.Find("workload.workspace") || HasRealChaincode(value);
+}
+
+} // namespace
 
 SectionDescription
 DescribeFabric()
@@ -43,6 +84,25 @@ DescribeFabric()
     const FactorRule unlessBft = [](const FactorContext& context) {
         return UseIf(context.GetText("fabric.OrdererType") != "BFT");
     };
+    static const KeyNeed realChaincode{
+        HasRealChaincode,
+        {"no effect without a real chaincode program", "give its folder in fabric.chaincode"}};
+    static const KeyNeed privateData{
+        MayHavePrivateData,
+        {"no effect, because the chaincode has no private data", "see fabric.collections"}};
+    static const KeyNeed caller{MayBeCalled,
+                                {"no effect, because nothing calls this chaincode",
+                                 "name it in workload.operations.NAME.chaincode"}};
+    static const KeyNeed couchDb{
+        [](const ValueContext& value) {
+            return value.point.GetText("fabric.stateDatabase") == "CouchDB";
+        },
+        UnlessImplied("no effect on LevelDB", "set fabric.stateDatabase: CouchDB")};
+    static const KeyNeed secondPeer{
+        [](const ValueContext&, const NodeDescription& nodes) {
+            return nodes.set->role == "peer" && (nodes.count > 1 || nodes.numbers[0].first > 1);
+        },
+        {"no effect, because no organization has a second peer"}};
     // clang-format off
     section.keys = {
         Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1", "3.1.4"}),
@@ -61,24 +121,24 @@ DescribeFabric()
             "Maximum number of the organization's peers, from peer1 on, that endorse, gossip and "
             "serve as gateways. The other peers only commit: they know no other peer, have no "
             "chaincode and no private data, and pull their blocks from an orderer. Default: all "
-            "peers endorse.").UpTo(MOST_PEERS),
+            "peers endorse.").UpTo(MOST_PEERS).AsLimit(),
         Own("fabric.organizations[].msp", Form::TEXT, "",
             "ID of the organization's membership service provider (MSP). Default: its name "
-            "followed by MSP, such as Org1MSP."),
+            "followed by MSP, such as Org1MSP.").AsOutput(),
         Structure("fabric.organizations[].policies", Shape::OWN, "a map",
             "The organization's policies by name (Readers, Writers, Admins, Endorsement). Omitted "
             "policies default to those of the fabric-samples test network. The value none removes "
-            "a policy.").Optional(),
+            "a policy.").Optional().AsLimit(),
         Structure("fabric.organizations[].roles", Shape::TEXTS,
             "a list of roles such as [admin, writer, reader]",
             "Roles that are assigned round-robin to this organization's clients in the workload. A "
             "role is admin, client, or an organizational unit such as writer, which policies refer "
-            "to as 'Org1MSP:writer'. Default: client.").Optional(),
+            "to as 'Org1MSP:writer'. Default: client.").Optional().AsLimit(),
         Structure("fabric.organizations[].attributes", Shape::OWN, "a map, or a list of maps",
             "Attributes in the certificates of this organization's clients, which a chaincode can "
             "check, such as { role: auditor }. If you list several sets of attributes, the sets "
             "are assigned round-robin to the workload's clients, and devices get the first set. "
-            "Default: none.").Optional(),
+            "Default: none.").Optional().AsLimit(),
         Structure("fabric.organizations[].channels", Shape::TEXTS,
             "a list of channels such as [mychannel1]",
             "Channels that the organization is a member of. The organization's peers join these "
@@ -114,14 +174,17 @@ DescribeFabric()
             "Which peers share one operating system process of a real chaincode program. Peers "
             "that share a process also share its global variables. Default: per-peer. If the "
             "chaincode is given as an address, all peers share one "
-            "process.").WithChoices({"per-peer", "per-organization", "shared"}).Optional(),
+            "process.").WithChoices({"per-peer", "per-organization", "shared"}).Optional()
+            .Needs(realChaincode),
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
-            "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
+            "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional()
+            .Needs(realChaincode).AsTimer(),
         Own("fabric.chaincodeClockSkew", Form::TIME, "",
             "How far the clock of each process of a real chaincode is ahead of the previous "
             "process's clock, in whole milliseconds, so that endorsers disagree if the chaincode "
-            "uses its clock. The first process has the real time. Default: 3s.").Optional(),
+            "uses its clock. The first process has the real time. Default: 3s.").Optional()
+            .Needs(realChaincode),
         Structure("fabric.chaincodeInit", Shape::TEXTS, "a list of strings such as [init, '100']",
             "Arguments of a real chaincode's Init (of the shim API), the function name first. An "
             "administrator calls Init once on each channel before the load, as `peer chaincode "
@@ -150,14 +213,15 @@ DescribeFabric()
         Own("fabric.chaincodes.*.chaincode", Form::CHOICE, "",
             "The chaincode to deploy under this name. The key takes the same values as "
             "fabric.chaincode.")
-            .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required(),
+            .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required()
+            .Needs(caller),
         OwnParameters("fabric.chaincodes.*.chaincodeParameters", "this chaincode plug-in"),
         Structure("fabric.chaincodes.*.chaincodeInit", Shape::TEXTS,
             "a list of strings such as [init, '100']",
             "Arguments of this chaincode's Init, as in fabric.chaincodeInit.").Optional(),
         Own("fabric.chaincodes.*.policy", Form::TEXT, "",
             "Endorsement policy of this chaincode: ANY, ALL or MAJORITY of the organizations, or a "
-            "signature policy. Default: fabric.policy."),
+            "signature policy. Default: fabric.policy.").Needs(caller),
         Structure("fabric.chaincodes.*.collections", Shape::OWN,
             "the path of a collections_config.json, or a list of collections",
             "Private data collections of this chaincode, in the same format as fabric.collections.")
@@ -173,10 +237,10 @@ DescribeFabric()
         Structure("fabric.policies", Shape::OWN, "a map",
             "Channel policies, keyed by configuration group (Channel, Orderer, Application) and "
             "then by policy name, such as { Application: { Readers: ANY Readers } }. Omitted "
-            "policies have Fabric's defaults."),
+            "policies have Fabric's defaults.").AsLimit(),
         Structure("fabric.acls", Shape::OWN, "a map",
             "Access control lists: the policy for each resource of a peer, such as { event/Block: "
-            "/Channel/Application/Writers }. Omitted resources have Fabric's defaults."),
+            "/Channel/Application/Writers }. Omitted resources have Fabric's defaults.").AsLimit(),
         Own("fabric.BatchTimeout", Form::TIME, "2s",
             "Maximum time from when the leading orderer receives a block's first transaction until "
             "the block is cut. BFT uses fabric.SmartBFT.RequestBatchMaxInterval instead.")
@@ -184,14 +248,15 @@ DescribeFabric()
             .RelievedBy(Relief::HALVING),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
             "Maximum number of transactions in a block.").AsSetting("transactions per block")
-            .RelievedBy(Relief::HALVING, {"consensus"}),
+            .RelievedBy(Relief::HALVING, {"consensus"}).AsLimit(),
         Own("fabric.BatchSize.AbsoluteMaxBytes", Form::SIZE, "10MB",
             "Maximum size of a transaction that an orderer accepts. With BFT, this is also the "
             "maximum total size of the transactions in a block.")
-            .RelievedBy(Relief::HALVING, {"envelope-too-large"}),
+            .RelievedBy(Relief::HALVING, {"envelope-too-large"}).AsLimit(),
         Own("fabric.BatchSize.PreferredMaxBytes", Form::SIZE, "2MB",
             "Preferred maximum size of a block. A transaction that exceeds this size gets a block "
-            "of its own. The BFT ordering service ignores this size.").RelievedBy(Relief::HALVING),
+            "of its own. The BFT ordering service ignores this size.").RelievedBy(Relief::HALVING)
+            .AsLimit(),
         Own("fabric.cutRule", Form::CHOICE, "fabric",
             "Rule by which the leading orderer cuts blocks. fabric: Fabric's own rule, by "
             "fabric.BatchSize and fabric.BatchTimeout. The value can also name a plug-in, which "
@@ -207,16 +272,16 @@ DescribeFabric()
         Own("fabric.EtcdRaft.ElectionTick", Form::COUNT, "10",
             "Election timeout: the minimum number of ticks without a message from the leader "
             "before a follower starts an election. Each follower draws a random timeout between "
-            "this value and twice this value.").OnlyWith(withRaft),
+            "this value and twice this value.").OnlyWith(withRaft).AsTimer(),
         Own("fabric.EtcdRaft.HeartbeatTick", Form::COUNT, "1",
             "Number of ticks between the leader's heartbeats.").OnlyWith(withRaft),
         Own("fabric.EtcdRaft.MaxInflightBlocks", Form::COUNT, "5",
             "While this many proposed blocks await consensus, the leader adds no new transactions "
-            "to blocks.").OnlyWith(withRaft).RelievedBy(Relief::DOUBLING),
+            "to blocks.").OnlyWith(withRaft).RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("fabric.EtcdRaft.SnapshotIntervalSize", Form::SIZE, "16MB",
             "An orderer takes a new Raft snapshot when the blocks since its last snapshot reach "
             "this total size.")
-            .OnlyWith(withRaft),
+            .OnlyWith(withRaft).AsLimit(),
         // Defaults: Hyperledger Fabric v3.1.4, internal/configtxgen/genesisconfig/config.go, except
         // for RequestPoolSize: sampleconfig/configtx.yaml.
         smartBft("RequestBatchMaxInterval", Form::TIME, "50ms",
@@ -285,27 +350,30 @@ DescribeFabric()
             "The chaincode's CouchDB indexes: a list, the path of a META-INF folder, or none. Each "
             "entry of a list is a field, a list of fields, or "
             "a definition such as { fields: [type, owner], ddoc: d, name: n, collection: c }. "
-            "Default: the files in META-INF/statedb/couchdb of the chaincode's folder.").Optional(),
+            "Default: the files in META-INF/statedb/couchdb of the chaincode's folder.").Optional()
+            .Needs(couchDb),
         Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, a folder, or none",
-            "This chaincode's CouchDB indexes, in the same format as fabric.indexes.").Optional(),
+            "This chaincode's CouchDB indexes, in the same format as fabric.indexes.").Optional()
+            .Needs(couchDb),
         Attribute("fabric.couchDBConfig.cacheSize", "CouchDb", "CacheSize")
-            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
+            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}).AsLimit(),
         Attribute("fabric.couchDBConfig.internalQueryLimit", "CouchDb", "InternalQueryLimit")
-            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
+            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}).AsLimit(),
         Attribute("fabric.couchDBConfig.maxBatchUpdateSize", "CouchDb", "MaxBatchUpdateSize")
-            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}),
+            .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}).AsLimit(),
         Attribute("fabric.validatorPoolSize", "FabricPeer", "ValidatorPoolSize")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("fabric.limits.endorserService", "FabricPeer", "EndorserConcurrency")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("fabric.limits.deliverService", "FabricPeer", "DeliverConcurrency")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("fabric.limits.gatewayService", "FabricPeer", "GatewayConcurrency")
-            .RelievedBy(Relief::DOUBLING),
-        Attribute("fabric.executeTimeout", "FabricPeer", "ExecuteTimeout"),
-        Attribute("fabric.gateway.endorsementTimeout", "FabricPeer", "EndorsementTimeout"),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
+        Attribute("fabric.executeTimeout", "FabricPeer", "ExecuteTimeout").AsTimer(),
+        Attribute("fabric.gateway.endorsementTimeout", "FabricPeer", "EndorsementTimeout")
+            .AsTimer(),
         Attribute("fabric.gateway.broadcastTimeout", "FabricPeer", "BroadcastTimeout")
-            .OnlyWith({{"fabric.version", "2.4", true}}),
+            .OnlyWith({{"fabric.version", "2.4", true}}).AsTimer(),
         Own("fabric.deliveryclient.policy", Form::CHOICE, "cluster",
             "How a peer fetches the blocks of a BFT channel. cluster: the peer receives blocks "
             "from one orderer and block headers from the others, so it notices if that orderer "
@@ -316,7 +384,7 @@ DescribeFabric()
         Attribute("fabric.deliveryclient.blockCensorshipTimeoutKey", "FabricPeer",
             "BlockCensorshipTimeout")
             .OnlyWith({{"fabric.OrdererType", "BFT"}})
-            .OnlyWith({{"fabric.deliveryclient.policy", "cluster"}}),
+            .OnlyWith({{"fabric.deliveryclient.policy", "cluster"}}).AsTimer(),
         Attribute("fabric.gossip.enabled", "FabricPeer", "Gossip"),
         Own("fabric.gossip.membership", Form::CHOICE, "messages",
             "How alive messages and ledger heights are simulated. messages: one by one, which "
@@ -330,42 +398,47 @@ DescribeFabric()
             "Which peers pull blocks from an orderer: every peer, or only the first of each "
             "organization. The value 'first' requires block gossip, by which the other peers then "
             "receive the blocks.").WithChoices({"every",
-            "first"}),
+            "first"}).Needs(secondPeer),
         Attribute("fabric.gossip.publishStateInfoInterval", "FabricPeer",
             "PublishStateInfoInterval").OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Attribute("fabric.gossip.aliveTimeInterval", "FabricPeer", "AliveTimeInterval")
             .OnlyWith({{"fabric.gossip.enabled", "true"}}),
         Attribute("fabric.gossip.aliveExpirationTimeout", "FabricPeer", "AliveExpirationTimeout")
-            .OnlyWith({{"fabric.gossip.enabled", "true"}}),
+            .OnlyWith({{"fabric.gossip.enabled", "true"}}).AsTimer(),
         Attribute("fabric.gossip.reconnectInterval", "FabricPeer", "ReconnectInterval")
-            .OnlyWith({{"fabric.gossip.enabled", "true"}}),
+            .OnlyWith({{"fabric.gossip.enabled", "true"}}).AsTimer(),
         Attribute("fabric.gossip.pullInterval", "FabricPeer", "PullInterval")
-            .OnlyWith({{"fabric.gossip.enabled", "true"}}),
+            .OnlyWith({{"fabric.gossip.enabled", "true"}}).AsTimer(),
         Attribute("fabric.gossip.maxPropagationBurstLatency", "FabricPeer",
-            "MaxPropagationBurstLatency").OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}}),
+            "MaxPropagationBurstLatency").OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}})
+            .AsTimer(),
         Attribute("fabric.gossip.maxPropagationBurstSize", "FabricPeer", "MaxPropagationBurstSize")
-            .OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}}),
+            .OnlyWith({{"fabric.gossip.blockGossipEnabled", "true"}}).AsLimit(),
         Attribute("fabric.gossip.propagatePeerNum", "FabricPeer", "PropagatePeerNum")
-            .OnlyWith({{"fabric.gossip.enabled", "true"}}),
+            .OnlyWith({{"fabric.gossip.enabled", "true"}}).AsLimit(),
         Attribute("fabric.gossip.pvtData.pullRetryThreshold", "FabricPeer", "PullRetryThreshold")
-            .RelievedBy(Relief::HALVING),
+            .RelievedBy(Relief::HALVING).Needs(privateData).AsTimer(),
         Attribute("fabric.gossip.pvtData.transientstoreMaxBlockRetention",
-            "FabricPeer", "TransientstoreMaxBlockRetention"),
-        Attribute("fabric.gossip.pvtData.pushAckTimeout", "FabricPeer", "PushAckTimeout"),
-        Attribute("fabric.gossip.pvtData.btlPullMargin", "FabricPeer", "BtlPullMargin"),
-        Attribute("fabric.gossip.pvtData.reconcileBatchSize", "FabricPeer", "ReconcileBatchSize"),
+            "FabricPeer", "TransientstoreMaxBlockRetention").Needs(privateData).AsLimit(),
+        Attribute("fabric.gossip.pvtData.pushAckTimeout", "FabricPeer", "PushAckTimeout")
+            .Needs(privateData).AsTimer(),
+        Attribute("fabric.gossip.pvtData.btlPullMargin", "FabricPeer", "BtlPullMargin")
+            .Needs(privateData).AsLimit(),
+        Attribute("fabric.gossip.pvtData.reconcileBatchSize", "FabricPeer", "ReconcileBatchSize")
+            .Needs(privateData).AsLimit(),
         Attribute("fabric.gossip.pvtData.reconcileSleepInterval",
-            "FabricPeer", "ReconcileSleepInterval"),
+            "FabricPeer", "ReconcileSleepInterval").Needs(privateData).AsTimer(),
         Attribute("fabric.gossip.pvtData.reconciliationEnabled",
-            "FabricPeer", "ReconciliationEnabled"),
+            "FabricPeer", "ReconciliationEnabled").Needs(privateData).AsTimer(),
         Attribute("fabric.gossip.pvtData.skipPullingInvalidTransactionsDuringCommit",
-            "FabricPeer", "SkipPullingInvalidTransactionsDuringCommit"),
+            "FabricPeer", "SkipPullingInvalidTransactionsDuringCommit").Needs(privateData)
+            .AsTimer(),
         Attribute("fabric.gossip.pvtData.implicitCollectionDisseminationPolicy.requiredPeerCount",
-            "FabricPeer", "ImplicitRequiredPeerCount"),
+            "FabricPeer", "ImplicitRequiredPeerCount").Needs(privateData).AsLimit(),
         Attribute("fabric.gossip.pvtData.implicitCollectionDisseminationPolicy.maxPeerCount",
-            "FabricPeer", "ImplicitMaxPeerCount"),
+            "FabricPeer", "ImplicitMaxPeerCount").Needs(privateData).AsLimit(),
         Attribute("fabric.pvtdataStore.deprioritizedDataReconcilerInterval",
-            "FabricPeer", "DeprioritizedDataReconcilerInterval"),
+            "FabricPeer", "DeprioritizedDataReconcilerInterval").Needs(privateData).AsTimer(),
         Own("fabric.configtx", Form::TEXT, "none",
             "Path of a configtx.yaml to read the channel configuration from. Keys in the "
             "scenario's fabric section override the values from that file. none: no file is read.")
@@ -401,21 +474,22 @@ DescribeFabric()
             .AsCost("cost of a client"),
         Own("results.networkThreshold", Form::NUMBER, "0.9",
             "Share of a channel's peers that must have committed a block before it counts as "
-            "confirmed, above 0 and at most 1, such as 90%. It defines the confirmation latency."),
+            "confirmed, above 0 and at most 1, such as 90%. It defines the confirmation latency.")
+            .AsOutput(),
         Own("results.peerLogs", Form::FLAG, "false",
             "Whether each Fabric peer writes a log, peer-logs/PEER.log in the results. The log "
             "has the lines of a real peer's log that report the durations of validation, commit, "
             "chaincode execution and gRPC calls.")
-            .NotSwept(),
+            .NotSwept().AsOutput(),
         Own("results.ledgerContents", Form::FLAG, "false",
             "Whether the results show what the chaincodes did: each peer's final world state with "
             "its private data (state.csv), the response to each call (responses.csv), and the "
             "committed events (chaincode_events.csv).")
-            .NotSwept(),
+            .NotSwept().AsOutput(),
         Own("results.ledgerContentsLimit", Form::SIZE, "100MB",
             "Maximum size of each of the files state.csv, responses.csv and chaincode_events.csv "
             "of one run. A larger table is not written, and the run gives a warning.")
-            .OnlyWith({{"results.ledgerContents", "true"}}).NotSwept(),
+            .OnlyWith({{"results.ledgerContents", "true"}}).NotSwept().AsLimit(),
         Own("faults[].lie", Form::CHOICE, "alter",
             "Behavior of a compromised orderer. alter: the orderer changes a transaction in the "
             "blocks that it delivers. rehash: the orderer changes a transaction and recomputes the "

@@ -21,6 +21,7 @@
 #include "ns3/fabric-release.h"
 #include "ns3/fabric-section.h"
 #include "ns3/host.h"
+#include "ns3/key-needs.h"
 #include "ns3/ledger-cost-description.h"
 #include "ns3/ledger-size.h"
 #include "ns3/needed-components.h"
@@ -318,6 +319,43 @@ AssignLedgerNodes(const ScenarioPoint& point, NodePlan& plan)
     }
 }
 
+/// Adds the names that a value may call: its texts, and those of the operations that it weights.
+void
+AddCalledNames(const ScenarioValue& value, std::set<std::string>& names)
+{
+    names.insert(value.text);
+    for (const auto& item : value.items)
+    {
+        AddCalledNames(item, names);
+        const auto* weights = item.Find("operations");
+        for (const auto& weight : weights ? weights->entries : std::vector<ScenarioEntry>())
+        {
+            names.insert(weight.key);
+        }
+    }
+    for (const auto& entry : value.entries)
+    {
+        AddCalledNames(entry.value, names);
+    }
+}
+
+void
+DescribeLedgerUse(const ScenarioPoint& point, ScenarioUse& use)
+{
+    if (point.Get<LedgerSettings>().workload.rounds.empty())
+    {
+        use.roles["client"].idle =
+            UnlessImplied("no effect, because these clients only set up the channels",
+                          "they send transactions with workload.rounds");
+    }
+    if (!point.GetEntries("workload.operations").empty() ||
+        !point.GetEntries("fabric.chaincodes").empty())
+    {
+        AddCalledNames(point.Print(), use.calledNames);
+    }
+    use.hasRounds = !point.Get<LedgerSettings>().workload.rounds.empty();
+}
+
 class FabricSection : public Section
 {
   public:
@@ -454,6 +492,13 @@ class FabricSection : public Section
                        CostDescription& costs) const override
     {
         DescribeLedgerCosts(point, network, costs);
+    }
+
+    void DescribeUse(const ScenarioPoint& point,
+                     const NetworkDescription& /* network */,
+                     ScenarioUse& use) const override
+    {
+        DescribeLedgerUse(point, use);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -141,10 +141,6 @@ DescribeLedgerCosts(const ScenarioPoint& point,
 {
     AddLedgerModels(point, costs.models);
     AddLedgerProperties(point, network, {FABRIC_PROFILES, costs.properties});
-    if (point.Get<LedgerSettings>().workload.rounds.empty())
-    {
-        costs.idleRoles.insert("client"); // they only set up the channels
-    }
 }
 
 } // namespace iotledger

@@ -53,18 +53,19 @@ DescribeKeyVerification()
             "keyVerification.interval applies.")
             .OnlyWith({underLoad}).AsSetting("offered load of key verification", ifRated).AsLoad(),
         Attribute("keyVerification.queueLimit", "MtpSender", "QueueLimit").OnlyWith({underLoad})
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("keyVerification.verificationTimeout", "MtpExperiment", "VerificationTimeout")
             .OnlyWith({{"keyVerification.verification.type", "none", true}})
-            .RelievedBy(Relief::HALVING),
-        Attribute("keyVerification.operationTimeout", "MtpExperiment", "OperationTimeout"),
-        Attribute("keyVerification.freshness", "MtpExperiment", "Freshness"),
+            .RelievedBy(Relief::HALVING).AsTimer(),
+        Attribute("keyVerification.operationTimeout", "MtpExperiment", "OperationTimeout")
+            .AsTimer(),
+        Attribute("keyVerification.freshness", "MtpExperiment", "Freshness").AsTimer(),
         Attribute("keyVerification.announceInterval", "MtpRegistry", "AnnounceInterval")
-            .OnlyWith({sscp, {"keyVerification.registration", "provisioned", true}}),
+            .OnlyWith({sscp, {"keyVerification.registration", "provisioned", true}}).AsTimer(),
         Own("keyVerification.startTime", Form::TIME, "",
             "When the rounds or the load start, measured from the start of the run. They still "
             "wait for the registration of keys and topics. Default: when the bridges, gateways and "
-            "ledger on the data's path are ready.").Optional(),
+            "ledger on the data's path are ready.").Optional().AsTimer(),
         Attribute("keyVerification.startSpread", "MtpExperiment", "StartSpread"),
         Attribute("keyVerification.registration", "MtpExperiment", "Registration")
             .WithChoices({"together", "sequential", "provisioned"}),
@@ -95,7 +96,7 @@ DescribeKeyVerification()
             .AsSetting("number of witnesses").RelievedBy(Relief::HALVING),
         Attribute("keyVerification.verification.timeToLive", "CachedVerification", "TimeToLive")
             .OnlyWith({cached}).AsSetting("lifetime of a cached verification")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsTimer(),
         Own("keyVerification.verification.underlying", Form::CHOICE, "broadcast",
             "If the verification type is cached: the strategy that verifies a key on a cache miss.")
             .WithChoices({"broadcast", "quorum", "digest", "ledger"}).OnlyWith({cached})

@@ -7,6 +7,8 @@
 #include "bridge-keys.h"
 
 #include "ns3/bridge-layout.h"
+#include "ns3/key-needs.h"
+#include "ns3/scenario-point.h"
 
 namespace ns3
 {
@@ -28,53 +30,56 @@ DescribeBridgeFields(const std::string& at)
             "pattern, a direction (out, to the remote broker; in; or both), the highest QoS, a "
             "local prefix and a remote prefix. As in mosquitto, the direction defaults to out and "
             "the QoS to 0. Default: '# both 2'."),
-        Attribute(at + "cleanSession", "MqttBridge", "CleanSession"),
+        Attribute(at + "cleanSession", "MqttBridge", "CleanSession").AsTimer(),
         Own(at + "localCleanSession", Form::FLAG, "",
-            "Overrides cleanSession for outgoing messages (mosquitto's local_cleansession)."),
+            "Overrides cleanSession for outgoing messages (mosquitto's local_cleansession).")
+            .AsTimer(),
         Own(at + "keepAlive", Form::TIME, "",
             "Keep-alive interval of the bridges (mosquitto's keepalive_interval). Default: 60 s.")
-            .AtLeast(Seconds(1)),
+            .AtLeast(Seconds(1)).AsTimer(),
         Own(at + "reconnectDelay", Form::TIME, "",
             "Time until a bridge first tries to reconnect (the base of mosquitto's "
-            "restart_timeout). Default: 5 s.").AtLeast(Seconds(1)),
+            "restart_timeout). Default: 5 s.").AtLeast(Seconds(1)).AsTimer(),
         Own(at + "maxReconnectDelay", Form::TIME, "",
             "Longest time between a bridge's attempts to reconnect (the cap of mosquitto's "
-            "restart_timeout). Default: 30 s.").AtLeast(Seconds(1)),
+            "restart_timeout). Default: 30 s.").AtLeast(Seconds(1)).AsTimer(),
         Own(at + "protocolVersion", Form::CHOICE, "",
             "3 is MQTT 3.1, 4 is MQTT 3.1.1, and 5 is MQTT 5.0 (mosquitto's "
             "bridge_protocol_version). Default: 4 in a mosquitto.conf, and otherwise 5.")
             .WithChoices({"3", "4", "5"}).RelievedByChange("5", "4"),
         Own(at + "sessionExpiry", Form::TIME, "",
             "How long the remote broker keeps the session of a disconnected MQTT 5 bridge. "
-            "Default: 0 s in a mosquitto.conf, and otherwise for ever."),
+            "Default: 0 s in a mosquitto.conf, and otherwise for ever.").AsTimer(),
         Own(at + "receiveMaximum", Form::COUNT, "",
             "Receive Maximum of an MQTT 5 bridge. Default: mqtt.maxInflightMessages with "
-            "mqtt.deviations, and otherwise none.").UpTo(UINT16_MAX).RelievedBy(Relief::DOUBLING),
+            "mqtt.deviations, and otherwise none.").UpTo(UINT16_MAX).RelievedBy(Relief::DOUBLING)
+            .AsLimit(),
         Own(at + "clientId", Form::TEXT, "",
             "Client identifier at the remote broker, in which {node} stands for the bridged broker "
-            "(mosquitto's remote_clientid). Default: {node}, with a number after the first bridge."),
-        Attribute(at + "localClientId", "MqttBridge", "LocalClientId"),
+            "(mosquitto's remote_clientid). Default: {node}, with a number after the first bridge.")
+            .AsOutput(),
+        Attribute(at + "localClientId", "MqttBridge", "LocalClientId").AsOutput(),
         Own(at + "user", Form::TEXT, "",
             "User name at the remote broker, with the right password (mosquitto's "
-            "remote_username). Credentials of the bridged broker's node override it."),
+            "remote_username). Credentials of the bridged broker's node override it.").AsLimit(),
         Own(at + "transport", Form::CHOICE, "",
             "How the bridge connects. Default: like the clients, by network.transport and "
             "mqtt.webSocket.").WithChoices({"tcp", "tls", "mutual-tls"}),
         Own(at + "noDelay", Form::FLAG, "",
             "Whether the bridge's socket has TCP_NODELAY. Default: false with mqtt.deviations, "
             "because mosquitto 2.0 applies set_tcp_nodelay only to its listeners; otherwise true."),
-        Attribute(at + "tryPrivate", "MqttBridge", "TryPrivate"),
-        Attribute(at + "outgoingRetain", "MqttBridge", "OutgoingRetain"),
+        Attribute(at + "tryPrivate", "MqttBridge", "TryPrivate").AsLimit(),
+        Attribute(at + "outgoingRetain", "MqttBridge", "OutgoingRetain").AsLimit(),
         Attribute(at + "attemptUnsubscribe", "MqttBridge", "AttemptUnsubscribe"),
         Attribute(at + "maxPacketSize", "MqttBridge", "MaxPacketSize").InBytes()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute(at + "notifications", "MqttBridge", "Notifications")
             .WithChoices({"none", "local", "both"}),
-        Attribute(at + "notificationTopic", "MqttBridge", "NotificationTopic"),
+        Attribute(at + "notificationTopic", "MqttBridge", "NotificationTopic").AsOutput(),
         Attribute(at + "startType", "MqttBridge", "StartType")
             .WithChoices({"automatic", "lazy", "once", "never"}),
-        Attribute(at + "threshold", "MqttBridge", "Threshold"),
-        Attribute(at + "idleTimeout", "MqttBridge", "IdleTimeout"),
+        Attribute(at + "threshold", "MqttBridge", "Threshold").AsLimit(),
+        Attribute(at + "idleTimeout", "MqttBridge", "IdleTimeout").AsTimer(),
     };
     // clang-format on
 }
@@ -86,6 +91,10 @@ DescribeBridgeKeys()
 {
     using namespace keytable;
     const KeyCondition bridged{"mqtt.bridgedBrokers", "0", true};
+    static const KeyNeed notOverridden{
+        [](const ValueContext& value) { return !value.point.Find("mqtt.bridge." + value.field); },
+        UnlessImplied("no effect, because mqtt.bridge overrides it for every bridge",
+                      "remove it there")};
     std::vector<ScenarioKey> keys;
     for (const auto& key : DescribeBridgeFields("mqtt.bridge."))
     {
@@ -103,7 +112,7 @@ DescribeBridgeKeys()
     // clang-format on
     for (const auto& key : DescribeBridgeFields("mqtt.bridges[]."))
     {
-        keys.push_back(key.Optional());
+        keys.push_back(key.Optional().Needs(notOverridden));
     }
     return keys;
 }

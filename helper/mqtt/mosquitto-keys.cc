@@ -29,15 +29,15 @@ DescribeMosquittoKeys()
         Structure("mqtt.notSimulated", Shape::TEXTS, "a list of options such as [memory_limit]",
             "The options of mqtt.config that may change the results, but are not simulated. The "
             "answer and the verdict name them. Reading the file fills this list; write [] if you "
-            "know that they do not matter.").Optional().NotSwept(),
+            "know that they do not matter.").Optional().NotSwept().AsOutput(),
         Own("mqtt.allowUnknownUsers", Form::FLAG, "",
             "Whether a client may connect with a user name that is not in mqtt.users. mosquitto "
             "allows that only with allow_anonymous and without a password_file. Default: false if "
-            "the scenario has mqtt.users, and true otherwise."),
+            "the scenario has mqtt.users, and true otherwise.").AsLimit(),
         Own("mqtt.useIdentityAsUsername", Form::FLAG, "",
             "Whether a simulated client without a user name has the name of its node as one. That "
             "name stands for the one in its certificate (mosquitto's use_identity_as_username). "
-            "Default: false."),
+            "Default: false.").AsLimit(),
     };
     // clang-format on
 }

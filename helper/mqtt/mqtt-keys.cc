@@ -6,15 +6,40 @@
 
 #include "ns3/bridge-keys.h"
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
 #include "ns3/mosquitto-keys.h"
 #include "ns3/mqtt-rows.h"
 #include "ns3/profile-file.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// @return whether some clients have no QoS of their own.
+bool
+TakesGeneralQos(const ValueContext& value)
+{
+    const auto& point = value.point;
+    for (const char* list : {"traffic.publishers", "traffic.subscribers"})
+    {
+        for (const auto& group : point.GetEntries(list))
+        {
+            if (!group.FindWritten("qos"))
+            {
+                return true;
+            }
+        }
+    }
+    return point.Has("keyVerification") || point.FindText("authentication.transport") == "mqtt";
+}
+
+} // namespace
 
 SectionDescription
 DescribeMqtt()
@@ -28,9 +53,6 @@ DescribeMqtt()
     const KeyCondition tls{"network.transport", "tls"};
     const auto* const brokers = "names or globs of brokers, such as broker or broker1";
     const auto* const globs = "names or globs of nodes such as publisher*, device1 or broker2";
-    const FactorRule withUsers = [](const FactorContext& context) {
-        return UseIf(context.HasItems("mqtt.users"));
-    };
     const FactorRule ifIdlenessMatters = [](const FactorContext& context) {
         const auto& nodes = context.nodes;
         const bool matters = context.HasItems("faults") || nodes.hasNat || nodes.hasSleepingRadio;
@@ -39,6 +61,17 @@ DescribeMqtt()
     const FactorRule ifLosingConnections = [](const FactorContext& context) {
         return context.nodes.hasNat ? FactorUse::ALWAYS : IfFaults(context);
     };
+    static const KeyNeed users{
+        [](const ValueContext& value) { return !value.point.GetEntries("mqtt.users").empty(); },
+        {"no effect without mqtt.users", "", DiagnosticCode::NO_EFFECT}};
+    static const KeyNeed nagle{
+        [](const ValueContext& value) { return !value.point.GetFlag("mqtt.noDelay"); },
+        UnlessImplied("no effect with mqtt.noDelay: true, which includes the broker")};
+    static const KeyNeed generalQos{
+        TakesGeneralQos,
+        UnlessImplied("no effect, because every client has a QoS of its own",
+                      "change or remove the qos of the groups in traffic; device programs, "
+                      "gateways and real clients always choose theirs")};
     // clang-format off
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "mosquitto",
@@ -55,7 +88,7 @@ DescribeMqtt()
             "The brokers to which the limits, persistence, users and access control list in this "
             "section apply. Other brokers have mosquitto's default limits, and admit every client. "
             "Default: the bridged brokers if mqtt.config has a bridge, and otherwise all brokers.")
-            .Optional(),
+            .Optional().AsLimit(),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith(shipped)
             .AsCost("broker's cost per packet", IfChanged),
         Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith(shipped)
@@ -64,23 +97,23 @@ DescribeMqtt()
             .AsCost("broker's cost per connection", IfChanged),
         Attribute("mqtt.subscribeCost", "MqttBroker", "SubscribeCost").OnlyWith(shipped)
             .AsCost("broker's cost per subscription", IfChanged),
-        Attribute("mqtt.threads", "MqttBroker", "Threads").RelievedBy(Relief::DOUBLING),
+        Attribute("mqtt.threads", "MqttBroker", "Threads").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
             "Listen backlog: the number of connections that can wait for the broker to accept "
             "them. As in Linux, the actual limit is this value plus one. Additional clients get no "
             "response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no "
-            "limit.").FromZero().RelievedBy(Relief::DOUBLING),
+            "limit.").FromZero().RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}})
             .AsCost("broker's cost to accept a connection"),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
-            .OnlyWith({acknowledged}).RelievedBy(Relief::DOUBLING),
+            .OnlyWith({acknowledged}).RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.maxQueuedMessages", "MqttBroker", "MaxQueuedMessages")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.maxQueuedBytes", "MqttBroker", "MaxQueuedBytes").InBytes()
-            .OnlyWith({acknowledged}).RelievedBy(Relief::DOUBLING),
+            .OnlyWith({acknowledged}).RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("mqtt.mosquitto", Form::CHOICE, "2.0.22",
             "The mosquitto release that the broker emulates. Before 2.0.13, each acknowledgement "
             "makes the broker send a batch of up to mqtt.maxInflightMessages queued messages, even "
@@ -89,49 +122,53 @@ DescribeMqtt()
             "mqtt.maxQueuedMessages. Before 2.0.21, the broker checks for keep-alive timeouts only "
             "every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
-            "2.0.22"}),
-        Attribute("mqtt.deviations", "MqttBroker", "Deviations").Optional(),
-        Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),
-        Attribute("mqtt.persistence", "MqttBroker", "Persistence"),
+            "2.0.22"}).AsLimit(),
+        Attribute("mqtt.deviations", "MqttBroker", "Deviations").Optional().AsLimit(),
+        Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared").AsTimer(),
+        Attribute("mqtt.persistence", "MqttBroker", "Persistence").AsTimer(),
         Attribute("mqtt.autosaveInterval", "MqttBroker", "AutosaveInterval")
-            .OnlyWith({{"mqtt.persistence", "true"}}),
+            .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer(),
         Attribute("mqtt.maxPacketSize", "MqttBroker", "MaxPacketSize").InBytes()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("mqtt.maxKeepAlive", Form::TIME, "",
             "Longest keep-alive interval that the broker allows, in whole seconds (mosquitto's "
             "max_keepalive). If an MQTT 5 client requests a longer interval, or no keep-alive, the "
             "broker tells it to use this maximum. If an MQTT 3.1.1 client makes such a request, "
             "mosquitto 2.0.11 accepts the client's value, but later releases refuse the connection "
             "(see mqtt.mosquitto). 0: no limit. By default, the limit is 65535 s before mosquitto "
-            "2.0.16, and later releases have none.").RelievedBy(Relief::DOUBLING),
-        Attribute("mqtt.maxQos", "MqttBroker", "MaxQos").Optional(),
-        Attribute("mqtt.retainAvailable", "MqttBroker", "RetainAvailable").Optional(),
-        Attribute("mqtt.sysInterval", "MqttBroker", "SysInterval").Optional(),
-        Attribute("mqtt.maxTopicAlias", "MqttBroker", "MaxTopicAlias").Optional(),
+            "2.0.16, and later releases have none.").RelievedBy(Relief::DOUBLING).AsLimit(),
+        Attribute("mqtt.maxQos", "MqttBroker", "MaxQos").Optional().AsLimit(),
+        Attribute("mqtt.retainAvailable", "MqttBroker", "RetainAvailable").Optional().AsLimit(),
+        Attribute("mqtt.sysInterval", "MqttBroker", "SysInterval").Optional().AsTimer(),
+        Attribute("mqtt.maxTopicAlias", "MqttBroker", "MaxTopicAlias").Optional().AsLimit(),
         Attribute("mqtt.maxInflightBytes", "MqttBrokerOptions", "MaxInflightBytes")
-            .InBytes().Optional().RelievedBy(Relief::DOUBLING),
+            .InBytes().Optional().RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.messageSizeLimit", "MqttBrokerOptions", "MessageSizeLimit")
-            .InBytes().Optional().RelievedBy(Relief::DOUBLING),
+            .InBytes().Optional().RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.autosaveChanges", "MqttBrokerOptions", "AutosaveChanges")
-            .Optional().OnlyWith({{"mqtt.persistence", "true"}}),
-        Attribute("mqtt.queueQos0Messages", "MqttBrokerOptions", "QueueQos0Messages").Optional(),
-        Attribute("mqtt.upgradeOutgoingQos", "MqttBrokerOptions", "UpgradeOutgoingQos").Optional(),
+            .Optional().OnlyWith({{"mqtt.persistence", "true"}}).AsTimer(),
+        Attribute("mqtt.queueQos0Messages", "MqttBrokerOptions", "QueueQos0Messages").Optional()
+            .AsTimer(),
+        Attribute("mqtt.upgradeOutgoingQos", "MqttBrokerOptions", "UpgradeOutgoingQos").Optional()
+            .AsLimit(),
         Attribute("mqtt.allowDuplicateMessages", "MqttBrokerOptions", "AllowDuplicateMessages")
-            .Optional(),
+            .Optional().AsLimit(),
         Attribute("mqtt.allowZeroLengthClientId", "MqttBrokerOptions", "AllowZeroLengthClientId")
-            .Optional(),
+            .Optional().AsLimit(),
         Attribute("mqtt.useUsernameAsClientId", "MqttBrokerOptions", "UseUsernameAsClientId")
             .Optional(),
-        Attribute("mqtt.checkRetainSource", "MqttBrokerOptions", "CheckRetainSource").Optional(),
+        Attribute("mqtt.checkRetainSource", "MqttBrokerOptions", "CheckRetainSource").Optional()
+            .AsLimit(),
         Attribute("mqtt.perListenerSettings", "MqttBrokerOptions", "PerListenerSettings")
-            .Optional(),
-        Attribute("mqtt.clientIdPrefix", "MqttBrokerOptions", "ClientIdPrefix").Optional(),
-        Attribute("mqtt.autoIdPrefix", "MqttBrokerOptions", "AutoIdPrefix").Optional(),
-        Attribute("mqtt.mountPoint", "MqttBrokerOptions", "MountPoint").Optional(),
+            .Optional().AsLimit(),
+        Attribute("mqtt.clientIdPrefix", "MqttBrokerOptions", "ClientIdPrefix").Optional()
+            .AsLimit(),
+        Attribute("mqtt.autoIdPrefix", "MqttBrokerOptions", "AutoIdPrefix").Optional().AsOutput(),
+        Attribute("mqtt.mountPoint", "MqttBrokerOptions", "MountPoint").Optional().AsLimit(),
         Own("mqtt.sessionExpiry", Form::TIME, "",
             "The broker discards a persistent session, with its queued messages, when its client "
             "has been disconnected for this long (mosquitto's persistent_client_expiration). "
-            "Default: never.").AtLeast(Seconds(1)),
+            "Default: never.").AtLeast(Seconds(1)).AsTimer(),
         Structure("mqtt.users", Shape::LIST,
             "a list of users such as [{ name: plant, password: secret, nodes: '*' }]",
             "User accounts of the brokers, as in mosquitto's password_file. Without users, the "
@@ -151,10 +188,10 @@ DescribeMqtt()
             "a list of credentials such as [{ nodes: publisher1, password: outdated }]",
             "Overrides the user name or password that some simulated clients send, without "
             "changing the brokers' accounts. Use it for clients with wrong credentials, or to log "
-            "in to a real broker.").Optional(),
+            "in to a real broker.").Optional().AsLimit(),
         Structure("mqtt.credentials[].nodes", Shape::NODES, globs,
             "Nodes whose clients send these credentials. Later entries override earlier ones.")
-            .Required(),
+            .Required().AsLimit(),
         Own("mqtt.credentials[].user", Form::TEXT, "",
             "User name, in which {node} is replaced by the node's name. Default: the node's user "
             "in mqtt.users."),
@@ -163,12 +200,12 @@ DescribeMqtt()
             "name sends no password. Default: the node's password in mqtt.users.").Secret(),
         Own("mqtt.allowAnonymous", Form::FLAG, "",
             "Whether a client may connect without a user name (mosquitto's allow_anonymous). "
-            "Default: false if the scenario has mqtt.users, and true otherwise."),
+            "Default: false if the scenario has mqtt.users, and true otherwise.").AsLimit(),
         Own("mqtt.passwordCost", Form::TIME, "70us",
             "CPU time for the broker to hash the password of a user in mqtt.users, at each "
             "CONNECT. The default is for mosquitto's PBKDF2 with 101 iterations; bcrypt can take "
             "100 ms. Source: github.com/halfgaar/FlashMQ, issue 17.")
-            .AsCost("broker's cost per password", withUsers),
+            .AsCost("broker's cost per password").Needs(users),
         Structure("mqtt.acl", Shape::LIST,
             "a list of rules such as [{ topic: 'plant/%c', access: write }]",
             "Access control list of the brokers, as in mosquitto's acl_file. If the list has any "
@@ -183,7 +220,7 @@ DescribeMqtt()
             "both (deny).").WithChoices({"read", "write", "readwrite", "deny"}),
         Own("mqtt.acl[].user", Form::TEXT, "",
             "The user to whom the rule applies, or a wildcard pattern that matches names in "
-            "mqtt.users. Default: the rule applies to all clients."),
+            "mqtt.users. Default: the rule applies to all clients.").AsLimit(),
         Own("mqtt.acl[].anonymous", Form::FLAG, "false",
             "Whether the rule applies only to clients without a user name."),
         Own("mqtt.rateLimit.profile", Form::TEXT, "",
@@ -192,64 +229,65 @@ DescribeMqtt()
             "`rateLimit: aws-iot-core`.").AsProfile(RATE_LIMIT_PROFILES).MayStandAlone()
             .AsSetting("rate limit profile", OnRequest),
         Attribute("mqtt.rateLimit.publishes", "MqttRateLimits", "Publishes").Optional()
-            .AsSetting("rate limit").RelievedBy(Relief::DOUBLING),
+            .AsSetting("rate limit").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.deliveries", "MqttRateLimits", "Deliveries").Optional()
-            .AsSetting("limit of deliveries").RelievedBy(Relief::DOUBLING),
+            .AsSetting("limit of deliveries").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.bytesIn", "MqttRateLimits", "BytesIn").InBytes().Optional()
-            .AsSetting("limit of inbound bytes").RelievedBy(Relief::DOUBLING),
+            .AsSetting("limit of inbound bytes").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.bytesOut", "MqttRateLimits", "BytesOut").InBytes().Optional()
-            .AsSetting("limit of outbound bytes").RelievedBy(Relief::DOUBLING),
+            .AsSetting("limit of outbound bytes").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.connects", "MqttRateLimits", "Connects").Optional()
-            .AsSetting("limit of connects").RelievedBy(Relief::DOUBLING),
+            .AsSetting("limit of connects").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.burst", "MqttRateLimits", "Burst").Optional()
-            .AsSetting("burst that the rate limit allows").RelievedBy(Relief::DOUBLING),
+            .AsSetting("burst that the rate limit allows").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.action", "MqttRateLimits", "Action")
-            .WithChoices({"drop", "delay"}).Optional(),
+            .WithChoices({"drop", "delay"}).Optional().AsLimit(),
         Attribute("mqtt.rateLimit.maxQos", "MqttRateLimits", "MaxQos").Optional()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.maxPayload", "MqttRateLimits", "MaxPayload").InBytes().Optional()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.inFlight", "MqttRateLimits", "InFlight").Optional()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.minKeepAlive", "MqttRateLimits", "MinKeepAlive").Optional()
-            .RelievedBy(Relief::HALVING),
+            .RelievedBy(Relief::HALVING).AsLimit(),
         Attribute("mqtt.rateLimit.maxKeepAlive", "MqttRateLimits", "MaxKeepAlive").Optional()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.sessionExpiry", "MqttRateLimits", "SessionExpiry").Optional()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsTimer(),
         Structure("mqtt.rateLimit.brokers", Shape::NAMES, brokers,
             "The brokers that have these limits, such as broker for a cloud service to which edge "
-            "brokers are bridged. Default: all brokers.").Optional(),
+            "brokers are bridged. Default: all brokers.").Optional().AsLimit(),
         Attribute("mqtt.protocolVersion", "MqttClient", "ProtocolVersion"),
         Attribute("mqtt.keepAlive", "MqttClient", "KeepAlive")
             .AsSetting("keep-alive interval", ifIdlenessMatters)
             .RelievedBy(Relief::HALVING,
-                        {"ping-timeout", "server-silent", "client-silent", "energy"}),
-        Attribute("mqtt.connectTimeout", "MqttClient", "ConnectTimeout"),
-        Attribute("mqtt.sendMaximum", "MqttClient", "SendMaximum").RelievedBy(Relief::DOUBLING),
+                        {"ping-timeout", "server-silent", "client-silent", "energy"}).AsTimer(),
+        Attribute("mqtt.connectTimeout", "MqttClient", "ConnectTimeout").AsTimer(),
+        Attribute("mqtt.sendMaximum", "MqttClient", "SendMaximum").RelievedBy(Relief::DOUBLING)
+            .AsLimit(),
         Attribute("mqtt.reconnectDelay", "MqttClient", "ReconnectDelay")
             .AsSetting("first wait before reconnecting", ifLosingConnections)
-            .RelievedBy(Relief::HALVING),
+            .RelievedBy(Relief::HALVING).AsTimer(),
         Attribute("mqtt.maxReconnectDelay", "MqttClient", "MaximumReconnectDelay")
-            .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).RelievedBy(Relief::HALVING),
+            .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).RelievedBy(Relief::HALVING).AsTimer(),
         Attribute("mqtt.reconnectJitter", "MqttClient", "ReconnectJitter")
-            .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}),
+            .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).AsTimer(),
         Attribute("mqtt.noDelay", "MqttClient", "NoDelay") // and the broker's
             .RelievedByChange("false", "true"),
         Own("mqtt.brokerNoDelay", Form::FLAG, "false",
             "Whether the configured brokers set TCP_NODELAY on the sockets that they accept, even "
             "if mqtt.noDelay is false (mosquitto's set_tcp_nodelay). The sockets of clients and "
-            "bridges do not change.").Optional(),
+            "bridges do not change.").Optional().Needs(nagle),
         Own("mqtt.webSocket", Form::FLAG, "false",
             "Whether simulated MQTT clients and bridges connect through WebSocket (RFC 6455): ws "
             "over TCP, or wss if network.transport is tls. The HTTP upgrade adds one round trip to "
             "each connection, and a frame header adds 2 to 14 bytes to each packet."),
-        Attribute("mqtt.qos", "MtpExperiment", "Qos"),
+        Attribute("mqtt.qos", "MtpExperiment", "Qos").Needs(generalQos),
         Own("results.handshakes", Form::FLAG, "false",
             "Whether to write handshakes.csv. That file has a row for each TLS handshake that a "
             "broker completes, and for each client whose attempts are still failing when the run "
             "ends.")
-            .OnlyWith({tls}).NotSwept(),
+            .OnlyWith({tls}).NotSwept().AsOutput(),
     };
     section.roles = {
         {"broker", {"broker*"}, false, {}, "([1-9][0-9]*)?"},

@@ -8,6 +8,7 @@
 #include "ns3/bridge-settings.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/broker-settings.h"
+#include "ns3/key-needs.h"
 #include "ns3/mosquitto-settings.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-broker.h"
@@ -15,6 +16,7 @@
 #include "ns3/mqtt-review.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/name-list.h"
+#include "ns3/network-description.h"
 #include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
 #include "ns3/profile-warnings.h"
@@ -114,15 +116,12 @@ CheckRestrictions(const ScenarioPoint& point)
     const BrokerSettings settings(point);
     const auto& limits = settings.rateLimit.limits;
     CheckKeepAliveLimit(point);
-    const bool hasUsers = !point.GetEntries("mqtt.users").empty();
     const auto warnIf = [&point](bool isIdle, const std::string& key, const std::string& reason) {
         if (isIdle && point.FindWritten(key))
         {
             point.Warn(key, "no effect " + reason);
         }
     };
-    const std::string cost = "mqtt.passwordCost";
-    warnIf(!hasUsers && point.IsChosen(point, cost), cost, "without mqtt.users");
     warnIf(!limits, "mqtt.rateLimit.burst", "without a limit in mqtt.rateLimit");
     warnIf(!limits, "mqtt.rateLimit.brokers", "without a limit in mqtt.rateLimit");
     const std::string window = "mqtt.maxInflightMessages";
@@ -293,6 +292,23 @@ class MqttSection : public Section
                        CostDescription& costs) const override
     {
         DescribeBrokerCosts(point, network, costs);
+    }
+
+    void DescribeUse(const ScenarioPoint& point,
+                     const NetworkDescription& network,
+                     ScenarioUse& use) const override
+    {
+        const auto isClient = [](const NodeDescription& nodes) {
+            return nodes.broker && nodes.set->role != "broker";
+        };
+        const auto& groups = network.GetGroups();
+        if (!point.Has("guestMqtt") && std::none_of(groups.begin(), groups.end(), isClient))
+        {
+            use.roles["broker"].idle = {"no effect, because no node uses the broker",
+                                        point.Has("authentication")
+                                            ? "a scheme does with authentication.transport: mqtt"
+                                            : ""};
+        }
     }
 
     void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override

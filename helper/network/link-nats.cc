@@ -20,25 +20,6 @@ namespace ns3
 namespace iotledger
 {
 
-void
-LinkNats::Check(const ScenarioFields& scenario)
-{
-    const auto warn = [](const ScenarioFields& link, const std::string& field) {
-        if (link.Find(field))
-        {
-            link.Warn(field, "no effect without natTimeout");
-        }
-    };
-    if (LinkNats(scenario).FindKey().empty())
-    {
-        warn(scenario, "network.link.natAction");
-        for (const auto& link : scenario.GetEntries("network.links"))
-        {
-            warn(link, "natAction");
-        }
-    }
-}
-
 LinkNats::LinkNats(const ScenarioFields& scenario)
     : m_general(Read(scenario, "network.link."))
 {

@@ -38,9 +38,6 @@ struct NatDescription
 class LinkNats
 {
   public:
-    /// Warns of a `natAction` without effect.
-    static void Check(const ScenarioFields& scenario);
-
     explicit LinkNats(const ScenarioFields& scenario);
 
     /// @return `network.link.natTimeout` or `network.links` if that key has a NAT; else empty.

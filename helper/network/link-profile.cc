@@ -62,32 +62,6 @@ WarnOfMixedModes(const ScenarioFields& link, const std::string& prefix, const Ra
     }
 }
 
-/// Warns of keys that need a radio which sleeps, unless they have the value of the link's profile.
-/// @param link is whole: it inherits no key
-void
-WarnOfSleeplessRadio(ScenarioPoint& point, const ScenarioFields& link, const std::string& prefix)
-{
-    auto ofProfile = point.GetCache<LinkProfiles>()[link.FindText(prefix + "profile")].values;
-    const bool sleeps =
-        link.Find(prefix + "sleepAfter") && !link.GetTime(prefix + "sleepAfter").IsZero();
-    const auto isSet = [&](const std::string& key) {
-        const auto text = link.FindText(prefix + key);
-        return link.FindWritten(prefix + key) && text != "false" && text != "0s" &&
-               text != ofProfile[key];
-    };
-    for (const std::string key : {"listenInterval", "releaseAssistance", "psm"})
-    {
-        if (!sleeps && isSet(key))
-        {
-            link.Warn(prefix + key, "no effect, because the radio has no sleepAfter");
-        }
-    }
-    if (isSet("activeTimer") && link.FindText(prefix + "psm") != "true")
-    {
-        link.Warn(prefix + "activeTimer", "no effect without psm: true");
-    }
-}
-
 /// @param prefix of the link's keys in @p fields
 void
 FillIn(ScenarioPoint& point, ScenarioFields& fields, const std::string& prefix)
@@ -174,17 +148,8 @@ LinkProfile::Load(const std::string& nameOrPath)
 void
 FillInLinkProfiles(ScenarioPoint& point)
 {
-    point.Attempt({}, [&point] {
-        FillIn(point, point, LINK);
-        WarnOfSleeplessRadio(point, point, LINK);
-    });
-    point.AttemptEach("network.links", [&](ScenarioFields& entry) {
-        FillIn(point, entry, "");
-        if (entry.Find("profile"))
-        {
-            WarnOfSleeplessRadio(point, entry, "");
-        }
-    });
+    point.Attempt({}, [&point] { FillIn(point, point, LINK); });
+    point.AttemptEach("network.links", [&](ScenarioFields& entry) { FillIn(point, entry, ""); });
 }
 
 } // namespace iotledger

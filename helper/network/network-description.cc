@@ -175,7 +175,7 @@ NodeDescription::GetNames() const
     return set->names.stem + "[" + list + "]" + set->names.suffix;
 }
 
-NetworkDescription::NetworkDescription(const ScenarioPoint& point)
+NetworkDescription::NetworkDescription(const ScenarioPoint& point, Extent extent)
     : m_plan(point.Get<NodePlan>())
 {
     const auto& sections = point.GetParts().GetAll();
@@ -184,6 +184,10 @@ NetworkDescription::NetworkDescription(const ScenarioPoint& point)
         Section::Get(section->name).Assign(point, m_plan);
     }
     GroupNodes(point);
+    if (extent == Extent::NODES)
+    {
+        return;
+    }
     for (const auto* section : sections)
     {
         Section::Get(section->name).Describe(point, *this);

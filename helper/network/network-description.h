@@ -74,8 +74,15 @@ struct NodeDescription
 class NetworkDescription
 {
   public:
+    enum class Extent
+    {
+        NODES, //!< MakeTables then returns none
+        NODES_AND_TABLES,
+    };
+
     /// @param point without a sweep; it must outlive this
-    explicit NetworkDescription(const ScenarioPoint& point);
+    explicit NetworkDescription(const ScenarioPoint& point,
+                                Extent extent = Extent::NODES_AND_TABLES);
 
     NetworkDescription(const NetworkDescription&) = delete; //!< its groups point into it
     NetworkDescription& operator=(const NetworkDescription&) = delete;

@@ -5,6 +5,7 @@
  */
 
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
 #include "ns3/network-rows.h"
 #include "ns3/profile-file.h"
 #include "ns3/section-description.h"
@@ -26,10 +27,12 @@ DescribeCertificates()
     section.keys = {
         Attribute("network.tls.certificate", "TlsProvisioning", "Certificate")
             .WithChoices({"ecdsa-p256", "rsa-2048", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87"})
-            .OnlyWith({tls}),
-        Attribute("network.tls.chain", "TlsProvisioning", "Chain").OnlyWith({tls}),
+            .OnlyWith({tls}).Needs(TlsConnection()),
+        Attribute("network.tls.chain", "TlsProvisioning", "Chain").OnlyWith({tls})
+            .Needs(TlsConnection()),
         Attribute("network.tls.lastingTicketKey", "TlsTransport", "LastingTicketKey")
-            .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
+            .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}).Needs(TlsConnection())
+            .AsTimer(),
     };
     // clang-format on
     section.isAskedFor = [](const ScenarioValue&) { return false; }; // other sections bring it
@@ -47,9 +50,6 @@ DescribeNetwork()
     const auto globs = "names or globs of nodes such as broker, device1*, peer1.org1 or orderer*";
     const FactorRule ifLimited = [](const FactorContext& link) {
         return UseIf(link.GetText("duty") != "1");
-    };
-    const FactorRule withPsm = [](const FactorContext& link) {
-        return UseIf(link.GetText("psm") == "true");
     };
     const FactorRule ifReconnecting = [](const FactorContext& context) {
         const auto& nodes = context.nodes;
@@ -77,30 +77,33 @@ DescribeNetwork()
             "one transfer, which runs several times faster.").WithChoices({"packet", "message"}),
         Own("network.transport", Form::CHOICE, "tcp",
             "Transport protocol of the connections: plain TCP, or TLS over TCP.")
-            .WithChoices({"tcp", "tls"}),
+            .WithChoices({"tcp", "tls"}).Needs(ChosenTransport()),
         Attribute("network.tls.version", "TlsTransport", "Version").WithChoices({"1.2", "1.3"})
-            .OnlyWith({tls}),
+            .OnlyWith({tls}).Needs(TlsConnection()),
         Attribute("network.tls.cipherSuite", "TlsTransport", "CipherSuite")
-            .WithChoices({"aes-128-gcm", "aes-256-gcm"}).OnlyWith({tls}),
+            .WithChoices({"aes-128-gcm", "aes-256-gcm"}).OnlyWith({tls}).Needs(TlsConnection()),
         Attribute("network.tls.group", "TlsTransport", "Group").WithChoices({"x25519", "p-256",
             "x25519-ml-kem-768", "p-256-ml-kem-768", "ml-kem-512", "ml-kem-768", "ml-kem-1024"})
-            .OnlyWith({tls}),
-        Attribute("network.tls.mutual", "TlsTransport", "ClientAuthentication").OnlyWith({tls}),
+            .OnlyWith({tls}).Needs(TlsConnection()),
+        Attribute("network.tls.mutual", "TlsTransport", "ClientAuthentication").OnlyWith({tls})
+            .Needs(TlsConnection()),
         Attribute("network.tls.resumption", "TlsTransport", "Resumption").OnlyWith({tls})
-            .AsSetting("TLS session resumption", ifReconnecting),
+            .AsSetting("TLS session resumption", ifReconnecting).Needs(TlsConnection()).AsTimer(),
         Attribute("network.tls.ticketLifetime", "TlsTransport", "TicketLifetime")
-            .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
+            .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}).Needs(TlsConnection())
+            .AsTimer(),
         Own("network.topology.type", Form::CHOICE, "tree",
             "Network topology: a single switch (star), access switches around a core switch "
             "(tree), or one switch per site (sites).").WithChoices({"star", "tree",
-            "sites"}),
+            "sites"}).AsLimit(),
         Attribute("network.topology.fanOut", "TreeTopology", "FanOut")
-            .OnlyWith({{"network.topology.type", "tree"}}),
+            .OnlyWith({{"network.topology.type", "tree"}}).AsLimit(),
         Structure("network.topology.sites", Shape::LIST,
             "a list of sites such as [{ name: Berlin, nodes: [broker, peer*] }]",
             "List of sites (locations such as data centers) for the topology type sites, each with "
             "a name and nodes.").OnlyWith({sites}),
-        Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required(),
+        Own("network.topology.sites[].name", Form::TEXT, "", "Name of the site.").Required()
+            .AsOutput(),
         Structure("network.topology.sites[].nodes", Shape::NODES, globs,
             "Nodes at the site, given as names, wildcard patterns or roles (such as peer). A node "
             "that matches several sites belongs to the first of them.").Required(),
@@ -126,22 +129,23 @@ DescribeNetwork()
         Attribute("network.link.duty", "Radio", "Duty").Optional()
             .AsCost("duty cycle of the radio", ifLimited).RelievedBy(Relief::DOUBLING),
         Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional()
-            .AsCost("time for the radio to wake up", IfRadioSleeps)
-            .RelievedBy(Relief::HALVING, {"energy"}),
+            .AsCost("time for the radio to wake up")
+            .RelievedBy(Relief::HALVING, {"energy"}).Needs(SleepingRadio()),
         Attribute("network.link.sleepAfter", "Radio", "SleepAfter").Optional()
-            .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"}),
+            .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"})
+            .Needs(CostOfSleep()).AsTimer(),
         Attribute("network.link.listenInterval", "Radio", "ListenInterval").Optional()
-            .AsSetting("listen interval of the radio", IfRadioSleeps)
-            .RelievedBy(Relief::HALVING, {"energy"}),
+            .AsSetting("listen interval of the radio")
+            .RelievedBy(Relief::HALVING, {"energy"}).Needs(SleepingRadio()),
         Attribute("network.link.joinTime", "Radio", "JoinTime").Optional()
-            .AsCost("time to join the network", IfBoardSleeps).RelievedBy(Relief::HALVING),
+            .AsCost("time to join the network").RelievedBy(Relief::HALVING).Needs(SleepingBoard()),
         Attribute("network.link.releaseAssistance", "Radio", "ReleaseAssistance").Optional()
-            .AsSetting("release assistance", ForEnergyIfRadioSleeps),
+            .AsSetting("release assistance", ForEnergy).Needs(SleepingRadio()),
         Attribute("network.link.psm", "Radio", "Psm").Optional()
-            .AsSetting("power saving mode", ForEnergyIfRadioSleeps),
+            .AsSetting("power saving mode", ForEnergy).Needs(SleepingRadio()),
         Attribute("network.link.activeTimer", "Radio", "ActiveTimer").Optional()
-            .AsSetting("time until power saving mode", withPsm)
-            .RelievedBy(Relief::DOUBLING, {"energy"}),
+            .AsSetting("time until power saving mode")
+            .RelievedBy(Relief::DOUBLING, {"energy"}).Needs(PowerSavingMode()).AsTimer(),
         Attribute("network.link.rate", "NetworkTopology", "LinkRate").AsCost("link rate")
             .RelievedBy(Relief::DOUBLING),
         Attribute("network.link.delay", "NetworkTopology", "LinkDelay").AsCost("link delay")
@@ -156,15 +160,16 @@ DescribeNetwork()
         Own("network.link.natTimeout", Form::TIME, "",
             "Idle timeout of a NAT between the node and the network, as mobile carriers have. The "
             "NAT drops a TCP connection that has carried no packet for this long. Default, or 0: "
-            "there is no NAT.").AsCost("idle timeout of the NAT").RelievedBy(Relief::DOUBLING),
+            "there is no NAT.").AsCost("idle timeout of the NAT").RelievedBy(Relief::DOUBLING)
+            .Needs(TcpConnection()).AsTimer(),
         Own("network.link.natAction", Form::CHOICE, "",
             "What the NAT does with a connection that has been idle for natTimeout. drop (the "
             "default): the NAT silently discards the connection's further packets. reject: like "
             "drop, but the NAT answers the node's next packet with a TCP reset. reset: like "
             "reject, but the NAT also sends a reset to both ends as soon as the timeout expires.")
-            .WithChoices({"drop", "reject", "reset"}),
+            .WithChoices({"drop", "reject", "reset"}).Needs(Nat()).AsTimer(),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate")
             .AsCost("backbone rate", IfChanged).RelievedBy(Relief::DOUBLING),
         Attribute("network.trunk.delay", "NetworkTopology", "TrunkDelay").AsCost("backbone delay")
@@ -172,19 +177,26 @@ DescribeNetwork()
         Attribute("network.trunk.loss", "NetworkTopology", "TrunkLoss")
             .AsCost("backbone packet loss", IfChanged).RelievedBy(Relief::HALVING),
         Attribute("network.trunk.queue", "NetworkTopology", "TrunkQueue")
-            .RelievedBy(Relief::DOUBLING),
-        Attribute("network.mtu", "NetworkTopology", "Mtu").InBytes(),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
+        Attribute("network.mtu", "NetworkTopology", "Mtu").InBytes().AsLimit(),
         Attribute("network.tcp.sendBuffer", "TcpTransport", "SendBuffer").InBytes()
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).Needs(HostWithoutBuffer())
+            .AsLimit(),
         Attribute("network.tcp.receiveBuffer", "TcpTransport", "ReceiveBuffer").InBytes()
-            .RelievedBy(Relief::DOUBLING),
-        Attribute("network.tcp.minRto", "TcpTransport", "MinRto").RelievedBy(Relief::HALVING),
-        Attribute("network.tcp.delAckTimeout", "TcpTransport", "DelAckTimeout"),
-        Attribute("network.tcp.quickAck", "TcpTransport", "QuickAck").Optional(),
+            .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).Needs(HostWithoutBuffer())
+            .AsLimit(),
+        Attribute("network.tcp.minRto", "TcpTransport", "MinRto").RelievedBy(Relief::HALVING)
+            .Needs(TcpConnection()).AsTimer(),
+        Attribute("network.tcp.delAckTimeout", "TcpTransport", "DelAckTimeout")
+            .Needs(TcpConnection()).AsTimer(),
+        Attribute("network.tcp.quickAck", "TcpTransport", "QuickAck").Optional()
+            .Needs(TcpConnection()),
         Attribute("network.tcp.initialCwnd", "TcpTransport", "InitialCwnd")
-            .RelievedBy(Relief::DOUBLING),
-        Attribute("network.tcp.synRetries", "TcpTransport", "SynRetries"),
-        Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries"),
+            .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).AsLimit(),
+        Attribute("network.tcp.synRetries", "TcpTransport", "SynRetries").Needs(TcpConnection())
+            .AsTimer(),
+        Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries").Needs(TcpConnection())
+            .AsTimer(),
         Structure("network.links", Shape::LIST,
             "a list of links such as [{ nodes: device*, profile: wifi }]",
             "Overrides the link settings of selected nodes. Later entries override earlier ones. "
@@ -208,20 +220,23 @@ DescribeNetwork()
         Attribute("network.links[].duty", "Radio", "Duty").Optional()
             .AsCost("duty cycle of the radio", ifLimited).RelievedBy(Relief::DOUBLING),
         Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional()
-            .AsCost("time for the radio to wake up", IfRadioSleeps).RelievedBy(Relief::HALVING),
+            .AsCost("time for the radio to wake up").RelievedBy(Relief::HALVING)
+            .Needs(SleepingRadio()),
         Attribute("network.links[].sleepAfter", "Radio", "SleepAfter").Optional()
-            .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"}),
+            .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"})
+            .Needs(CostOfSleep()).AsTimer(),
         Attribute("network.links[].listenInterval", "Radio", "ListenInterval").Optional()
-            .AsSetting("listen interval of the radio", IfRadioSleeps).RelievedBy(Relief::HALVING),
+            .AsSetting("listen interval of the radio").RelievedBy(Relief::HALVING)
+            .Needs(SleepingRadio()),
         Attribute("network.links[].joinTime", "Radio", "JoinTime").Optional()
-            .AsCost("time to join the network", IfBoardSleeps).RelievedBy(Relief::HALVING),
+            .AsCost("time to join the network").RelievedBy(Relief::HALVING).Needs(SleepingBoard()),
         Attribute("network.links[].releaseAssistance", "Radio", "ReleaseAssistance").Optional()
-            .AsSetting("release assistance", ForEnergyIfRadioSleeps),
+            .AsSetting("release assistance", ForEnergy).Needs(SleepingRadio()),
         Attribute("network.links[].psm", "Radio", "Psm").Optional()
-            .AsSetting("power saving mode", ForEnergyIfRadioSleeps),
+            .AsSetting("power saving mode", ForEnergy).Needs(SleepingRadio()),
         Attribute("network.links[].activeTimer", "Radio", "ActiveTimer").Optional()
-            .AsSetting("time until power saving mode", withPsm)
-            .RelievedBy(Relief::DOUBLING, {"energy"}),
+            .AsSetting("time until power saving mode")
+            .RelievedBy(Relief::DOUBLING, {"energy"}).Needs(PowerSavingMode()).AsTimer(),
         Attribute("network.links[].rate", "NetworkTopology", "LinkRate").Optional()
             .AsCost("link rate").RelievedBy(Relief::DOUBLING),
         Attribute("network.links[].delay", "NetworkTopology", "LinkDelay").Optional()
@@ -231,25 +246,28 @@ DescribeNetwork()
         Own("network.links[].natTimeout", Form::TIME, "",
             "Idle timeout of a NAT between each of the selected nodes and the network, as in "
             "network.link.natTimeout. 0: there is no NAT.").AsCost("idle timeout of the NAT")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).AsTimer(),
         Own("network.links[].natAction", Form::CHOICE, "",
             "What the NAT of the selected nodes does with a connection that has been idle for "
-            "natTimeout, as in network.link.natAction.").WithChoices({"drop", "reject", "reset"}),
+            "natTimeout, as in network.link.natAction.").WithChoices({"drop", "reject", "reset"})
+            .Needs(Nat()).AsTimer(),
         Own("network.links[].fidelity", Form::CHOICE, "",
             "Overrides network.fidelity, the simulation's level of detail, for the selected nodes. "
             "A connection is simulated packet by packet if both of its ends have the value packet, "
             "or if one is a station of a Wi-Fi cell. On other connections, each message is one "
             "transfer.")
-            .WithChoices({"packet", "message"}),
+            .WithChoices({"packet", "message"}).Needs(PacketPartner()),
         Own("crypto.profile", Form::TEXT, "x86-server",
             "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
             "or a file. A crypto profile lists the CPU time of each cryptographic operation on one "
             "kind of machine.")
-            .AsProfile(HOST_PROFILES),
-        Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"}),
+            .AsProfile(HOST_PROFILES).Needs(HostWithoutProfile()),
+        Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"})
+            .AsOutput(),
         Structure("crypto.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
             "CPU times of operations on all hosts, by name: see hosts.*.operations, which "
-            "overrides them.").Optional().AsCost("given time of an operation"),
+            "overrides them.").Optional().AsCost("given time of an operation")
+            .Needs(ComputedOperation()).Needs(HostWithoutCost()),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role, except those that another "
@@ -265,7 +283,7 @@ DescribeNetwork()
             "CPU times of operations by name, for authentication schemes and for node.compute in "
             "device programs. They add to those of the host's profile, or override them. TLS, key "
             "verification and the ledger always use the profile.")
-            .Optional().AsCost("given time of an operation"),
+            .Optional().AsCost("given time of an operation").Needs(ComputedOperation()),
         Attribute("hosts.*.cores", "Host", "Cores").AsSetting("number of cores", ifParallel)
             .RelievedBy(Relief::DOUBLING),
         Attribute("hosts.*.speed", "Host", "Speed")
@@ -275,37 +293,39 @@ DescribeNetwork()
         Own("hosts.*.shared", Form::FLAG, "false",
             "true: all nodes that this entry selects run on one machine. false: each node has its "
             "own machine. Nodes on one machine share its cores and disk, but keep their own links, "
-            "which messages between them cross."),
+            "which messages between them cross.").Needs(SecondNodeOnHost()),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes of equal "
             "priority get equal shares of the cores. In a scenario with a ledger, the default is "
             "fair for the roles client, peer and orderer, and for entries that set hosts.*.nodes. "
             "All other hosts default to fifo.")
-            .WithChoices({"fifo", "fair"}),
+            .WithChoices({"fifo", "fair"}).AsLimit(),
         Structure("hosts.*.disk", Shape::MAP, "a map",
             "The host's disk, which peers, orderers, the message queue and the object store use. "
             "This key requires a scenario with a ledger. A cost profile (fabric.costs) can change "
             "the disk's defaults.").Optional(),
         Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional()
-            .AsCost("latency of a disk sync").RelievedBy(Relief::HALVING),
+            .AsCost("latency of a disk sync").RelievedBy(Relief::HALVING).Needs(DiskUser()),
         Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional()
-            .AsCost("CPU time of a disk sync").RelievedBy(Relief::HALVING),
+            .AsCost("CPU time of a disk sync").RelievedBy(Relief::HALVING).Needs(DiskUser()),
         Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional()
-            .AsCost("write bandwidth of the disk").RelievedBy(Relief::DOUBLING),
+            .AsCost("write bandwidth of the disk").RelievedBy(Relief::DOUBLING).Needs(DiskUser()),
         Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional()
-            .AsCost("read bandwidth of the disk").RelievedBy(Relief::DOUBLING),
+            .AsCost("read bandwidth of the disk").RelievedBy(Relief::DOUBLING).Needs(DiskUser())
+            .AsLimit(),
         Structure("hosts.*.tcp", Shape::MAP, "a map",
             "TCP buffers of the host. These values override network.tcp, which overrides the "
-            "host's crypto profile (hosts.*.profile).").Optional(),
+            "host's crypto profile (hosts.*.profile).").Optional().AsLimit(),
         Own("hosts.*.tcp.sendBuffer", Form::SIZE, "",
             "Send buffer size of each connection of the host; at least 4KB and at most 1GB are "
             "used. Default: network.tcp.sendBuffer, or "
-            "else the size in the profile, such as 5744B in esp32.").RelievedBy(Relief::DOUBLING),
+            "else the size in the profile, such as 5744B in esp32.").RelievedBy(Relief::DOUBLING)
+            .Needs(TcpConnection()).AsLimit(),
         Own("hosts.*.tcp.receiveBuffer", Form::SIZE, "",
             "Receive buffer size of each connection of the host; at least 4KB and at most 1GB are "
             "used. Default: network.tcp.receiveBuffer, "
             "or else the size in the profile, such as 5744B in esp32.")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).AsLimit(),
         Structure("hosts.*.power", Shape::MAP, "a map",
             "Power consumption of the host. These values override those in the host's crypto "
             "profile (hosts.*.profile).")
@@ -321,15 +341,15 @@ DescribeNetwork()
         Own("hosts.*.power.sleep", Form::TEXT, "",
             "Power that the host draws in deep sleep, such as 33uW. Default: the value in the "
             "host's crypto profile (hosts.*.profile), or the idle power if the profile has no such "
-            "value.").AsCost("power in deep sleep", ForEnergyIfBoardSleeps),
+            "value.").AsCost("power in deep sleep", ForEnergy).Needs(SleepingBoard()),
         Own("hosts.*.power.voltage", Form::TEXT, "",
             "Supply voltage, such as 3.3V. It converts the currents in hosts.*.power to powers. "
             "Default: hosts.*.battery.voltage, or else the voltage in the host's crypto profile."),
         Own("hosts.*.wakeTime", Form::TIME, "",
             "Time that the host needs to boot from deep sleep, excluding the time to join the "
             "network. Default: the value in the host's crypto profile (hosts.*.profile), or 0 if "
-            "the profile has no such value.").AsCost("time to boot", IfBoardSleeps)
-            .RelievedBy(Relief::HALVING),
+            "the profile has no such value.").AsCost("time to boot")
+            .RelievedBy(Relief::HALVING).Needs(SleepingBoard()),
         Structure("hosts.*.battery", Shape::MAP, "a capacity such as 2400mAh, or a map",
             "The host's battery, whose life the results then report. The host's power consumption "
             "must be known, from hosts.*.profile or hosts.*.power. The short form `battery: "

@@ -10,7 +10,6 @@
 #include "ns3/battery-spec.h"
 #include "ns3/energy-figures.h"
 #include "ns3/host-buffers.h"
-#include "ns3/link-nats.h"
 #include "ns3/link-profile.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/profile-warnings.h"
@@ -46,41 +45,11 @@ CheckLinks(const ScenarioPoint& point)
         point.Refuse("network.link.delayCost",
                      "0s with a link's profile, jitter, duty, wakeTime or sleepAfter");
     }
-    const auto sleeps = [](const auto& link) { return link.Find("sleepAfter") != nullptr; };
-    const auto entries = point.GetEntries("network.links");
-    if (!point.Find("network.link.sleepAfter") &&
-        std::none_of(entries.begin(), entries.end(), sleeps))
+    for (const auto& link : point.GetEntries("network.links"))
     {
-        const auto warn = [](const ScenarioFields& link, const std::string& field) {
-            if (link.Find(field))
-            {
-                link.Warn(field, "no effect without sleepAfter");
-            }
-        };
-        warn(point, "network.link.wakeTime");
-        for (const auto& link : entries)
-        {
-            warn(link, "wakeTime");
-        }
-    }
-    const auto& links = point.Get<NetworkSettings>().links;
-    const NodeIndex index(links);
-    const auto hasPackets = [&](const std::string& node) {
-        return HasPackets(links, index, point.GetText("network.fidelity"), node);
-    };
-    bool isAsked = false; // for packets
-    for (const auto& link : entries)
-    {
-        const auto& nodes = point.GetNodeNames();
         if (link.GetValue().entries.size() == 1)
         {
             link.Warn("", "no effect without rate, delay, loss or fidelity");
-        }
-        else if (link.FindText("fidelity") == "packet" && !std::exchange(isAsked, true) &&
-                 std::count_if(nodes.begin(), nodes.end(), hasPackets) < 2)
-        {
-            link.Warn("fidelity",
-                      "no effect, because packet level needs a second node at packet level");
         }
     }
 }
@@ -295,7 +264,6 @@ class NetworkSection : public Section
     {
         CheckMachines(point);
         point.Attempt({}, [&] { CheckLinks(point); });
-        point.Attempt({}, [&] { LinkNats::Check(point); });
         point.Attempt({}, [&] { WarnOfServersWithRadio(point); });
         if (point.GetText("network.topology.type") == "sites")
         {

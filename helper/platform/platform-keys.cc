@@ -5,9 +5,11 @@
  */
 
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
 #include "ns3/node-group.h"
 #include "ns3/own-parts.h"
 #include "ns3/platform-rows.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 #include <string>
@@ -27,6 +29,18 @@ DescribePlatform()
     const FactorRule ifBatching = [](const FactorContext& gateways) {
         return gateways.GetText("batchSize") != "1" ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
     };
+    static const KeyNeed gateways{
+        [](const ValueContext& value) {
+            return value.point.Find("platform.gateways.count") &&
+                   value.point.GetCount("platform.gateways.count") > 0;
+        },
+        UnlessImplied("no effect without platform.gateways.count")};
+    static const KeyNeed timeToVary{
+        [](const ValueContext& value) {
+            return GetField(value.entry, "computeTime").text != "0s" ||
+                   GetField(value.entry, "actTime").text != "0s";
+        },
+        {"no effect without computeTime or actTime"}};
     // clang-format off
     section.keys = {
         Own("platform.duration", Form::TIME, "600s",
@@ -46,7 +60,7 @@ DescribePlatform()
             "long, the applications send no requests. However, if only crashed nodes have yet to "
             "enroll, startup continues without them. In a scenario without traffic, this is also "
             "the inactivity timeout of the last readings for platform.gateways.topics.")
-            .AtLeast(MilliSeconds(1)),
+            .AtLeast(MilliSeconds(1)).AsTimer(),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "
             "authority (the nodes ca1, ca2 …), directly or through their MQTT gateway. If false, "
@@ -74,14 +88,15 @@ DescribePlatform()
         Attribute("platform.gateways.batchTimeout", "PlatformGateway", "BatchTimeout")
             .OnlyWith({hasGateways})
             .OnlyWith({{"platform.gateways.batchSize", "1", true}})
-            .AsSetting("batch timeout of a gateway", ifBatching).RelievedBy(Relief::HALVING),
+            .AsSetting("batch timeout of a gateway", ifBatching).RelievedBy(Relief::HALVING)
+            .AsTimer(),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls that an MQTT gateway makes for incoming "
             "MQTT requests and messages; the rest are queued. Each service request, or batch of "
             "requests, counts as two ledger calls toward this limit. With the value 0, the MQTT "
             "gateways that use the same peer get equal shares of 80 % of that peer's concurrency "
             "limit (fabric.limits.gatewayService).")
-            .FromZero().UpTo(1'000'000).RelievedBy(Relief::DOUBLING),
+            .FromZero().UpTo(1'000'000).RelievedBy(Relief::DOUBLING).AsLimit(),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
             "A rule, or a list of rules, by which the gateways forward readings to the ledger. The "
             "first rule whose topic filter matches a message applies. The sensors start when the "
@@ -121,7 +136,7 @@ DescribePlatform()
         Attribute("platform.providers[].actTime", "TimedAction", "ActTime")
             .OnlyWith({hasNoStorage}).AsCost("time of an action"),
         Attribute("platform.providers[].variation", "TimedAction", "Variation")
-            .OnlyWith({hasNoStorage}),
+            .OnlyWith({hasNoStorage}).Needs(timeToVary),
         Attribute("platform.providers[].payload", "TimedAction", "AnswerBytes").InBytes()
             .OnlyWith({hasNoStorage}).AsLoad(),
         Own("platform.providers[].handler", Form::TEXT, "",
@@ -140,10 +155,11 @@ DescribePlatform()
             .WithChoices({"none", "streaming"}),
         Own("platform.providers[].leavesAfter", Form::TIME, "0s",
             "Time after which the devices of this group deregister from the platform, measured "
-            "from when the applications start to send requests. 0: the devices never deregister."),
+            "from when the applications start to send requests. 0: the devices never deregister.")
+            .AsTimer(),
         Own("platform.providers[].useGateway", Form::FLAG, "true",
             "Whether the devices access the ledger through an MQTT gateway "
-            "(if platform.gateways defines any)."),
+            "(if platform.gateways defines any).").Needs(gateways),
         Structure("platform.applications", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of applications that request services, or a list of groups. The applications "
             "are named application1, application2 …"),
@@ -171,11 +187,11 @@ DescribePlatform()
             "Whether a request's off-chain data is encrypted for the receiving device."),
         Own("platform.applications[].useGateway", Form::FLAG, "true",
             "Whether the applications access the ledger through an MQTT gateway (if "
-            "platform.gateways defines any)."),
+            "platform.gateways defines any).").Needs(gateways),
         Attribute("platform.applications[].responseTimeout", "ServiceApplication",
-            "ResponseTimeout"),
+            "ResponseTimeout").AsTimer(),
         Attribute("platform.applications[].refreshInterval", "ServiceApplication",
-            "RefreshInterval"),
+            "RefreshInterval").AsTimer(),
     };
     section.events = {
         {"alter-data",

@@ -10,6 +10,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/value-takers.h"
 
 #include <utility>
 
@@ -74,28 +75,6 @@ CostModelList::Add(Subject subject, CostModelUse use)
     {
         m_uses.emplace(subject, std::move(use));
     }
-}
-
-std::string
-FindLinkEntry(const ScenarioValue& network, const NodeDescription& nodes, const std::string& field)
-{
-    if (!nodes.link.cell.empty())
-    {
-        return "";
-    }
-    for (auto place = nodes.linkEntries.rbegin(); place != nodes.linkEntries.rend(); ++place)
-    {
-        const auto& entry = network.Find("links")->items[*place];
-        if (entry.Find(field))
-        {
-            return "network.links[" + std::to_string(*place) + "]";
-        }
-        if (entry.Find("profile")) // it replaces the whole link
-        {
-            return "";
-        }
-    }
-    return !nodes.set->hasTrunk && network.Find("link")->Find(field) ? "network.link" : "";
 }
 
 CostDescription

@@ -26,7 +26,6 @@ namespace iotledger
 
 class NetworkDescription;
 class ScenarioPoint;
-struct NodeDescription;
 
 /// A profile or a built-in cost model, as a scenario uses it. Internal.
 struct CostModelUse
@@ -80,15 +79,7 @@ struct CostDescription
 {
     CostModelList models;
     std::vector<PropertyRow> properties; //!< CostProperties adds them
-    std::set<std::string> idleRoles;     //!< whose nodes carry no load, so that no cost is theirs
 };
-
-/// @return the entry of `network.links`, or `network.link`, that gives some nodes' link a field,
-/// such as delay or profile; empty if none does. Internal.
-/// @param network the resolved section of this name
-std::string FindLinkEntry(const ScenarioValue& network,
-                          const NodeDescription& nodes,
-                          const std::string& field);
 
 /// @return the costs of all sections of a scenario, and those of its hosts and links. Internal.
 CostDescription CollectCosts(const ScenarioPoint& point, const NetworkDescription& network);

@@ -9,9 +9,10 @@
 #include "ns3/cost-models.h"
 #include "ns3/factor-rules.h"
 #include "ns3/network-description.h"
-#include "ns3/scenario-fields.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/value-takers.h"
 
 #include <cmath>
 #include <map>
@@ -28,7 +29,7 @@ namespace
 struct EnergyFactor
 {
     std::string meaning;
-    FactorRule rule{keytable::ForEnergy};
+    const KeyNeed& (*need)(){nullptr};
 };
 
 using EnergyFactors = std::map<std::string, EnergyFactor>; //!< by the figure's name
@@ -41,20 +42,14 @@ const EnergyFactors RADIO_FACTORS{
     {"awake", {"radio power while awake"}},
     {"wake", {"radio energy to wake up"}},
     {"listen", {"radio energy per beacon"}},
-    {"join", {"radio energy to join the network", keytable::ForEnergyIfBoardSleeps}},
+    {"join", {"radio energy to join the network", keytable::SleepingBoard}},
 };
-
-FactorUse
-ForEnergyOfBoardRadio(const FactorContext& host)
-{
-    return keytable::UseIf(host.nodes.usesBoardRadio, FactorUse::FOR_ENERGY);
-}
 
 /// The other figures of a host have scenario keys, which declare them.
 const EnergyFactors BOARD_FACTORS{
-    {"wake", {"energy to boot", keytable::ForEnergyIfBoardSleeps}},
-    {"sent", {"energy per byte sent", ForEnergyOfBoardRadio}},
-    {"received", {"energy per byte received", ForEnergyOfBoardRadio}},
+    {"wake", {"energy to boot", keytable::SleepingBoard}},
+    {"sent", {"energy per byte sent", keytable::BoardRadio}},
+    {"received", {"energy per byte received", keytable::BoardRadio}},
 };
 
 /// A map of a scenario that may have a key: a section, or one entry of a list or a NAMED map.
@@ -62,27 +57,28 @@ struct FactorEntry
 {
     std::string name;      //!< such as network.link, network.links[2] or hosts.peer
     std::string jointName; //!< of all entries that are varied together
-    const ScenarioValue* map;
-    std::string host{};
+    ValuePlace place;
 };
 
-/// Nodes by the name of the entry that they take a value from.
-using FactorUsers = std::map<std::string, FactorNodes>;
-
-void
-AddFactorNodes(const NodeDescription& group, FactorNodes& nodes)
+/// A factor, and what a node needs to take its value.
+struct DeclaredFactor
 {
-    TimeValue sleepAfter;
-    if (group.link.radio)
+    KeyFactor factor;
+    std::vector<const KeyNeed*> needs;
+};
+
+FactorNodes
+SumUpNodes(const ValueTakers::Nodes& groups)
+{
+    FactorNodes nodes;
+    for (const auto* group : groups)
     {
-        group.link.radio->GetAttribute("SleepAfter", sleepAfter);
+        nodes.roles.insert(group->set->role);
+        nodes.maySleep |= BoardMaySleep(*group);
+        nodes.hasSleepingRadio |= HasSleepingRadio(*group);
+        nodes.hasNat |= group->nat.has_value();
     }
-    const auto& rhythm = group.set->rhythm;
-    nodes.roles.insert(group.set->role);
-    nodes.maySleep |= rhythm.sleeps || rhythm.pattern == WorkRhythm::PROGRAM;
-    nodes.hasSleepingRadio |= sleepAfter.Get().IsStrictlyPositive();
-    nodes.hasNat |= group.nat.has_value();
-    nodes.usesBoardRadio |= group.link.profile.empty() && group.link.cell.empty();
+    return nodes;
 }
 
 /// Sets the text, the value and the unit of a row. @return false if @p text is no number or flag
@@ -128,41 +124,29 @@ FindGreatestText(const ScenarioValue& value)
 class ParameterList
 {
   public:
-    ParameterList(const ScenarioValue& printed,
-                  const NetworkDescription& network,
-                  const std::set<std::string>& idleRoles)
-        : m_scenario(printed)
+    ParameterList(const ScenarioPoint& point, const NetworkDescription& network)
+        : m_scenario(point.Print()),
+          m_takers(point, network)
     {
-        for (const auto& group : network.GetGroups())
-        {
-            if (idleRoles.count(group.set->role) == 0)
-            {
-                m_groups.push_back(&group);
-                AddFactorNodes(group, m_allNodes);
-            }
-        }
     }
 
     void AddKey(const ScenarioKey& key)
     {
-        const auto [section, field] = Split(key);
-        const auto users = FindUsers(section, field);
+        const auto [section, field] = SplitKeyName(key);
         for (const auto& entry : FindEntries(section, field))
         {
             const bool isOfEntry = section.back() == ']' || section.back() == '*';
-            if ((users && users->count(entry.name) == 0) ||
-                key.FindUnmet(isOfEntry ? *entry.map : m_scenario))
+            if (key.FindUnmet(isOfEntry ? *entry.place.map : m_scenario))
             {
                 continue;
             }
-            const auto* nodes = users ? &users->at(entry.name) : nullptr;
-            if (key.GetProfileKind())
+            if (key.GetProfileKind() && ValueTakers::IsOfMachine(section))
             {
-                AddFigures(*key.GetProfileKind(), entry, field, nodes);
+                AddFigures(*key.GetProfileKind(), entry);
             }
             for (const auto& factor : key.GetFactors())
             {
-                AddFactor(key, factor, entry, field, nodes);
+                AddFactor(key, factor, entry);
             }
         }
     }
@@ -173,15 +157,6 @@ class ParameterList
     }
 
   private:
-    /// @return the pattern of a key's entries, such as hosts.*, or else its map; and the rest.
-    static std::pair<std::string, std::string> Split(const ScenarioKey& key)
-    {
-        const auto& name = key.GetName();
-        const auto mark = name.find_first_of("]*");
-        const auto dot = mark == std::string::npos ? name.rfind('.') : mark + 1;
-        return {name.substr(0, dot), name.substr(dot + 1)};
-    }
-
     std::vector<FactorEntry> FindEntries(const std::string& section, const std::string& field) const
     {
         const bool isList = section.back() == ']';
@@ -194,13 +169,13 @@ class ParameterList
             for (const auto& [label, location, map] : value->entries)
             {
                 const auto entry = JoinKey(name, label);
-                const auto host = name == "hosts" ? label : "";
-                entries.push_back({entry, field == "count" ? section : entry, &map, host});
+                const ValuePlace place{section, label, &map, field};
+                entries.push_back({entry, field == "count" ? section : entry, place});
             }
         }
         else if (value && value->kind == ScenarioValue::Kind::MAP) // also the only group of a list
         {
-            entries.push_back({name, name, value});
+            entries.push_back({name, name, {section, "", value, field}});
         }
         else if (value && isList)
         {
@@ -208,30 +183,12 @@ class ParameterList
             const bool isJoint = ScenarioSchema::Get(name).GetShape() != ScenarioShape::LIST;
             for (const auto& map : value->items)
             {
-                const auto entry = name + "[" + std::to_string(entries.size()) + "]";
-                entries.push_back({entry, isJoint ? name + "[*]" : entry, &map});
+                const ValuePlace place{section, std::to_string(entries.size()), &map, field};
+                const auto entry = NameListEntry(name, entries.size());
+                entries.push_back({entry, isJoint ? name + "[*]" : entry, place});
             }
         }
         return entries;
-    }
-
-    /// @return who takes a field from which host, link or cell; nothing for other sections.
-    std::optional<FactorUsers> FindUsers(const std::string& section, const std::string& field) const
-    {
-        const bool isLink = section == "network.link" || section == "network.links[]";
-        if (!isLink && section != "hosts.*" && section != "wifi.*")
-        {
-            return std::nullopt;
-        }
-        FactorUsers users;
-        for (const auto* group : m_groups)
-        {
-            const auto entry = isLink ? FindLinkEntry(*m_scenario.Find("network"), *group, field)
-                               : section == "hosts.*" ? "hosts." + group->host->name
-                                                      : "wifi." + group->link.cell;
-            AddFactorNodes(*group, users[entry]);
-        }
-        return users;
     }
 
     /// @return the contents of a profile; null for none.
@@ -246,14 +203,13 @@ class ParameterList
     }
 
     /// @return the value that the profile of an entry presets for a field; empty if there is none.
-    std::string FindPreset(const ScenarioKey& key,
-                           const FactorEntry& entry,
-                           const std::string& field)
+    std::string FindPreset(const ScenarioKey& key, const ValuePlace& place)
     {
-        const auto* named = ScenarioSchema::Find(Split(key).first + ".profile");
+        const auto& field = place.field;
+        const auto* named = ScenarioSchema::Find(place.section + ".profile");
         const auto* kind = named ? named->GetProfileKind() : nullptr;
         const auto* profile =
-            kind ? FindProfile(*kind, GetField(*entry.map, "profile").text) : nullptr;
+            kind ? FindProfile(*kind, GetField(*place.map, "profile").text) : nullptr;
         for (const std::string section : {"link", "rateLimit"})
         {
             if (const auto* preset =
@@ -265,13 +221,10 @@ class ParameterList
         return "";
     }
 
-    /// @param nodes null: all
-    void AddFactor(const ScenarioKey& key,
-                   const KeyFactor& factor,
-                   const FactorEntry& entry,
-                   const std::string& field,
-                   const FactorNodes* nodes)
+    void AddFactor(const ScenarioKey& key, const KeyFactor& factor, FactorEntry entry)
     {
+        const auto& field = entry.place.field;
+        const auto& map = *entry.place.map;
         const auto add = [&](const std::string& path, const std::string& text, const auto& source) {
             ParameterRow row;
             row.key = entry.name + "." + path;
@@ -279,19 +232,20 @@ class ParameterList
             row.source = source;
             if (row.source == "profile")
             {
-                row.profile = ProfilePlace::NameOf(entry.map->Find("profile")->text);
+                row.profile = ProfilePlace::NameOf(map.Find("profile")->text);
             }
-            Add(std::move(row), text, factor, entry, nodes);
+            Add(std::move(row), text, {factor, key.GetNeeds()}, entry.place);
         };
         const auto path = factor.field.empty() ? field : field + "." + factor.field;
-        const auto* value = entry.map->FindPath(path);
-        const auto preset = FindPreset(key, entry, field);
+        const auto* value = map.FindPath(path);
+        const auto preset = FindPreset(key, entry.place);
         if (value && key.GetShape() == ScenarioShape::FREE)
         {
             for (const auto& [name, location, parameter] : value->entries)
             {
                 if (quantity::Parse(parameter.text))
                 {
+                    entry.place.name = name;
                     add(JoinKey(path, name), parameter.text, "written");
                 }
             }
@@ -311,13 +265,11 @@ class ParameterList
     }
 
     /// Adds the energy figures of the profile that a field names, unless the entry overrides them.
-    void AddFigures(const ProfileKind& kind,
-                    const FactorEntry& entry,
-                    const std::string& field,
-                    const FactorNodes* nodes)
+    void AddFigures(const ProfileKind& kind, const FactorEntry& entry)
     {
-        const auto name = GetField(*entry.map, field).text;
-        const auto* profile = nodes ? FindProfile(kind, name) : nullptr;
+        const auto& field = entry.place.field;
+        const auto name = GetField(*entry.place.map, field).text;
+        const auto* profile = FindProfile(kind, name);
         const auto* energy = profile ? profile->Find("energy") : nullptr;
         if (!energy)
         {
@@ -325,7 +277,7 @@ class ParameterList
         }
         for (const auto& [figure, location, value] : energy->entries)
         {
-            const auto factor = FindFigureFactor(figure, entry);
+            const auto factor = FindFigureFactor(figure, entry.place);
             if (factor && value.Find("value") && figure != "voltage") // it converts currents
             {
                 ParameterRow row;
@@ -334,42 +286,50 @@ class ParameterList
                 row.source = "profile";
                 row.profile = ProfilePlace::NameOf(name);
                 row.factor = row.profile + "." + row.figure;
-                Add(std::move(row), value.Find("value")->text, *factor, entry, nodes);
+                Add(std::move(row), value.Find("value")->text, *factor, entry.place);
             }
         }
     }
 
     /// @return how a figure of a host or a link is varied; nothing if a key overrides it.
-    static std::optional<KeyFactor> FindFigureFactor(const std::string& figure,
-                                                     const FactorEntry& entry)
+    static std::optional<DeclaredFactor> FindFigureFactor(const std::string& figure,
+                                                          const ValuePlace& place)
     {
-        const bool isHost = !entry.host.empty();
+        const bool isHost = place.section == "hosts.*";
         for (const auto& field : {"power." + figure, figure})
         {
             const auto* key = isHost ? ScenarioSchema::Find("hosts.*." + field) : nullptr;
             if (key && !key->GetFactors().empty())
             {
-                return entry.map->FindPath(field) ? std::nullopt
-                                                  : std::optional(key->GetFactors().front());
+                const DeclaredFactor ofKey{key->GetFactors().front(), key->GetNeeds()};
+                return place.map->FindPath(field) ? std::nullopt : std::optional(ofKey);
             }
         }
         const auto& listed = isHost ? BOARD_FACTORS : RADIO_FACTORS;
         const auto found = listed.find(figure);
-        const auto factor = found == listed.end() ? EnergyFactor{"energy figure"} : found->second;
-        return KeyFactor{true, factor.meaning, factor.rule, ""};
+        const auto energy = found == listed.end() ? EnergyFactor{"energy figure"} : found->second;
+        DeclaredFactor declared{{true, energy.meaning, keytable::ForEnergy, ""}, {}};
+        if (energy.need)
+        {
+            declared.needs.push_back(&energy.need());
+        }
+        return declared;
     }
 
-    /// Completes a row and adds it, if it applies and has a number or a flag.
+    /// Completes a row and adds it, if a node takes it, and it has a number or a flag.
     void Add(ParameterRow row,
              const std::string& text,
-             const KeyFactor& factor,
-             const FactorEntry& entry,
-             const FactorNodes* nodes)
+             const DeclaredFactor& declared,
+             const ValuePlace& place)
     {
-        const FactorContext context{m_scenario,
-                                    *entry.map,
-                                    nodes ? *nodes : m_allNodes,
-                                    row.source != "built-in"};
+        const auto takers = m_takers.Find(place, declared.needs).nodes;
+        if (takers.empty())
+        {
+            return;
+        }
+        const auto& factor = declared.factor;
+        const auto nodes = SumUpNodes(takers);
+        const FactorContext context{m_scenario, *place.map, nodes, row.source != "built-in"};
         const auto use = factor.rule ? factor.rule(context) : FactorUse::ALWAYS;
         if (use == FactorUse::NONE || !SetParameterValue(text, row))
         {
@@ -377,13 +337,13 @@ class ParameterList
         }
         row.kind = factor.isCost ? "cost" : "setting";
         row.meaning = factor.meaning;
-        row.host = entry.host;
+        row.host = place.section == "hosts.*" ? place.label : "";
         row.varied = use == FactorUse::ALWAYS       ? "always"
                      : use == FactorUse::FOR_ENERGY ? "energy"
                                                     : "on-request";
-        if (nodes)
+        if (ValueTakers::IsOfMachine(place.section) && place.section != "network.trunk")
         {
-            for (const auto& role : nodes->roles)
+            for (const auto& role : nodes.roles)
             {
                 row.roles += (row.roles.empty() ? "" : " ") + role;
             }
@@ -391,9 +351,8 @@ class ParameterList
         m_rows.push_back(std::move(row));
     }
 
-    const ScenarioValue& m_scenario;
-    std::vector<const NodeDescription*> m_groups;
-    FactorNodes m_allNodes;
+    const ScenarioValue m_scenario;
+    const ValueTakers m_takers;
     std::map<std::pair<std::string_view, std::string>, ProfileFile>
         m_profiles; //!< by kind and name
     std::vector<ParameterRow> m_rows;
@@ -402,11 +361,9 @@ class ParameterList
 } // namespace
 
 std::vector<ParameterRow>
-ListCostParameters(const ScenarioValue& printed,
-                   const NetworkDescription& network,
-                   const std::set<std::string>& idleRoles)
+ListCostParameters(const ScenarioPoint& point, const NetworkDescription& network)
 {
-    ParameterList list(printed, network, idleRoles);
+    ParameterList list(point, network);
     for (const auto& key : ScenarioSchema::GetKeys())
     {
         if (!key.GetFactors().empty() || key.GetProfileKind())

@@ -9,8 +9,6 @@
 
 #include "ns3/cost-rows.h"
 
-#include <set>
-#include <string>
 #include <vector>
 
 namespace ns3
@@ -19,19 +17,17 @@ namespace iotledger
 {
 
 class NetworkDescription;
-struct ScenarioValue;
+class ScenarioPoint;
 
 /**
- * @return the rows of parameters.csv: each key with ScenarioKey::AsCost or AsSetting that applies
- * to the scenario, and each energy figure of a profile that a node uses. Internal.
+ * @return the rows of parameters.csv: each key with ScenarioKey::AsCost or AsSetting, and each
+ * energy figure of a profile, that a node takes (see ValueTakers). Internal.
  *
- * @param printed what ScenarioPoint::Print returns. A stored scenario therefore has the same rows
+ * They follow from what ScenarioPoint::Print returns. A stored scenario therefore has the same rows
  * as the one that it was printed from.
- * @param idleRoles see CostDescription
  */
-std::vector<ParameterRow> ListCostParameters(const ScenarioValue& printed,
-                                             const NetworkDescription& network,
-                                             const std::set<std::string>& idleRoles);
+std::vector<ParameterRow> ListCostParameters(const ScenarioPoint& point,
+                                             const NetworkDescription& network);
 
 } // namespace iotledger
 } // namespace ns3

@@ -17,7 +17,7 @@ ParameterRow::Describe()
 {
     using Row = ParameterRow;
     static const auto table = DescribeTable("parameters", ResultTable::Join::APPEND,
-        "One row for each cost parameter and main setting that applies to the scenario. "
+        "One row for each cost parameter and main setting that a node takes. "
         "iot-ledger sensitivity varies them.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("key", &Row::key, "",

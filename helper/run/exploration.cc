@@ -177,26 +177,27 @@ DescribeExplore()
             "Nodes that iot-ledger explore may hit with faults: names, wildcard patterns, roles, "
             "sites or leader. Default: all nodes that carry traffic or run a program. "
             "The section explore does not affect other commands.")
-            .As(Shape::NAMES).Optional().NotSwept(),
+            .As(Shape::NAMES).Optional().NotSwept().AsOutput(),
         Own("explore.types", Form::TEXT, "",
             "Fault types to try: crash, link-down, freeze, stop, partition or degrade. Default: "
-            "all six.").As(Shape::NAMES).Optional().NotSwept(),
+            "all six.").As(Shape::NAMES).Optional().NotSwept().AsOutput(),
         Structure("explore.between", Shape::TEXTS, "a first and a last time such as [3s, 60s]",
             "Period in which faults start, measured as faults[].at is. Default: from the moment "
             "when all clients have connected and subscribed, for as long as a fault still "
-            "fits before explore.settle.").Optional().NotSwept(),
+            "fits before explore.settle.").Optional().NotSwept().AsOutput(),
         Own("explore.faults", Form::COUNT, "3",
             "Maximum number of faults that a schedule adds to the scenario's own.")
-            .UpTo(20).NotSwept(),
+            .UpTo(20).NotSwept().AsOutput(),
         Own("explore.shortest", Form::TIME, "50ms", "Minimum duration of a fault.")
-            .AtLeast(MilliSeconds(1)).NotSwept(),
+            .AtLeast(MilliSeconds(1)).NotSwept().AsOutput(),
         Own("explore.longest", Form::TIME, "",
             "Maximum duration of a fault. Default: a third of the load's duration, and at most "
             "5min; but a fault that is to outlast a timer may be longer.")
-            .AtLeast(MilliSeconds(1)).Optional().NotSwept(),
+            .AtLeast(MilliSeconds(1)).Optional().NotSwept().AsOutput(),
         Own("explore.settle", Form::TIME, "",
             "Time for recovery: all faults end at least this long before the shortest load does. "
-            "Default: a third of the load's duration, and at most 5min.").Optional().NotSwept(),
+            "Default: a third of the load's duration, and at most 5min.").Optional().NotSwept()
+            .AsOutput(),
     };
     // clang-format on
     return section;

@@ -65,7 +65,7 @@ class ResultsSection : public Section
                 {0, kind, role, host, key, place ? place->name : "", place ? place->digest : ""});
         }
         network.AddRows(std::move(profiles));
-        network.AddRows(ListCostParameters(point.Print(), network, costs.idleRoles));
+        network.AddRows(ListCostParameters(point, network));
         network.AddRows(std::move(costs.properties));
         network.AddRows(std::vector{MeasureWork(point)});
     }

@@ -51,16 +51,16 @@ DescribeResults()
     section.canBeCut = true;
     // clang-format off
     section.keys = {
-        Attribute("results.interval", "ResourceRecorder", "Interval"),
+        Attribute("results.interval", "ResourceRecorder", "Interval").AsOutput(),
         Own("results.warmUp", Form::TIME, "0s",
             "Time at the start of each load (traffic, platform, devices and each round) that "
             "steady-state figures leave out, such as utilization and battery life. It must be "
             "shorter than each load. Default: a fifth of the load, and none for a recording "
-            "(arrivals: recorded, or a round with replay-rate).").Optional(),
+            "(arrivals: recorded, or a round with replay-rate).").Optional().AsOutput(),
         Own("results.format", Form::CHOICE, "csv",
             "File format of the result tables that combine all runs, except summary.csv and "
             "caliper.csv. The format parquet is for large tables, and needs DuckDB, pyarrow or "
-            "fastparquet.").WithChoices({"csv", "parquet"}).NotSwept(),
+            "fastparquet.").WithChoices({"csv", "parquet"}).NotSwept().AsOutput(),
     };
     section.faults = {
         {"crash", Target::EVERY_NODE, "a node of the scenario", {"until", "duration"},

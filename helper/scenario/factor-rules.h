@@ -18,14 +18,13 @@ namespace ns3
 namespace iotledger
 {
 
-/// What is true of at least one of the nodes that a key applies to. Internal.
+/// What is true of at least one of the nodes that take a value. Internal.
 struct FactorNodes
 {
     std::set<std::string> roles;
     bool maySleep{false};         //!< its board may go to deep sleep
     bool hasSleepingRadio{false}; //!< its link has a sleepAfter
     bool hasNat{false};           //!< its link has a natTimeout
-    bool usesBoardRadio{false};   //!< neither a link profile nor a cell gives its radio's energy
 };
 
 /// What a FactorRule decides by. Internal.
@@ -33,7 +32,7 @@ struct FactorContext
 {
     const ScenarioValue& scenario; //!< as it is printed back
     const ScenarioValue& entry;    //!< the entry, such as a host, that has the key; or else its map
-    const FactorNodes& nodes;      //!< of the key's host, link or cell; for other keys, all nodes
+    const FactorNodes& nodes;      //!< that take the value
     bool isChanged;                //!< the scenario or a profile gives a value of its own
 
     /// @return the value of a field of the entry, or else of a key of the scenario; empty if there
@@ -86,30 +85,6 @@ inline FactorUse
 IfFaults(const FactorContext& context)
 {
     return context.HasItems("faults") ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
-}
-
-inline FactorUse
-IfBoardSleeps(const FactorContext& context)
-{
-    return UseIf(context.nodes.maySleep);
-}
-
-inline FactorUse
-ForEnergyIfBoardSleeps(const FactorContext& context)
-{
-    return UseIf(context.nodes.maySleep, FactorUse::FOR_ENERGY);
-}
-
-inline FactorUse
-IfRadioSleeps(const FactorContext& context)
-{
-    return UseIf(context.nodes.hasSleepingRadio);
-}
-
-inline FactorUse
-ForEnergyIfRadioSleeps(const FactorContext& context)
-{
-    return UseIf(context.nodes.hasSleepingRadio, FactorUse::FOR_ENERGY);
 }
 
 } // namespace keytable

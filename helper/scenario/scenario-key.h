@@ -113,9 +113,9 @@ struct KeyTraits
 enum class KeyKind
 {
     ORDINARY,
-    LIMIT,  //!< it matters only once the load reaches it
-    TIMER,  //!< it matters only if it expires, or after a failure
-    OUTPUT, //!< it decides what is recorded or printed, not what is simulated
+    LIMIT,  //!< a capacity or a restriction, which matters only once a run reaches it
+    TIMER,  //!< a timer, or a rule for what follows when one expires or a connection fails
+    OUTPUT, //!< a name, or what a command runs, records or prints; not what a run simulates
 };
 
 /**

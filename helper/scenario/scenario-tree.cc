@@ -351,24 +351,26 @@ ScenarioTree::AddWarnings(const std::vector<std::string>& lines)
 bool
 ScenarioTree::IsChosen(const ScenarioFields& map, const std::string& field) const
 {
-    constexpr std::size_t BULK =
-        20; // the resolved scenarios of all releases have over 40 such keys
     const auto* value = map.FindWritten(field);
     if (!value)
     {
         return false;
     }
     const auto* key = ScenarioSchema::Find(map.GetName(field));
-    if (!key || map.FindText(field) != key->GetDefault())
-    {
-        return true;
-    }
-    const auto [file, isNew] = m_listsDefaults.try_emplace(value->location.file);
+    return !key || map.FindText(field) != key->GetDefault() || !ListsDefaults(value->location.file);
+}
+
+bool
+ScenarioTree::ListsDefaults(const std::string& file) const
+{
+    // The resolved scenarios of all releases have over 40 such keys.
+    constexpr std::size_t BULK = 20;
+    const auto [known, isNew] = m_listsDefaults.try_emplace(file);
     if (isNew)
     {
-        file->second = CountWrittenDefaults(written, "", file->first) >= BULK;
+        known->second = CountWrittenDefaults(written, "", file) >= BULK;
     }
-    return !file->second;
+    return known->second;
 }
 
 ScenarioValue

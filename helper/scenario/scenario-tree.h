@@ -60,6 +60,9 @@ class ScenarioTree : protected ScenarioTreeValues, public ScenarioFields
      */
     bool IsChosen(const ScenarioFields& map, const std::string& field) const;
 
+    /// @return whether a file lists defaults in bulk, as the scenario of a result does.
+    bool ListsDefaults(const std::string& file) const;
+
     /// @return the tree as a scenario has it: a single group without a list, and entries
     /// without the fields that have no effect there.
     ScenarioValue Print() const;
@@ -77,7 +80,7 @@ class ScenarioTree : protected ScenarioTreeValues, public ScenarioFields
                         const std::vector<std::string>& nodes);
 
   private:
-    mutable std::map<std::string, bool> m_listsDefaults; //!< by file, for IsChosen
+    mutable std::map<std::string, bool> m_listsDefaults; //!< by file, for ListsDefaults
 };
 
 /// @return the absolute path of a file that a scenario names, relative to the scenario's own.

@@ -44,20 +44,20 @@ DescribeServe()
             "Ports through which real MQTT clients reach a simulated broker. The entries "
             "correspond, in order, to the ports given with the option --mqtt. Without this key, "
             "each port has its own simulated node (guest1, guest2 …) that stands in for the real "
-            "clients."),
-        Own("serve.mqtt[].node", Form::TEXT, "guest1", node),
+            "clients.").AsOutput(),
+        Own("serve.mqtt[].node", Form::TEXT, "guest1", node).AsOutput(),
         Own("serve.mqtt[].broker", Form::TEXT, "broker",
             "Simulated broker that real clients reach through this port. A wildcard pattern opens "
-            "one port per matching broker."),
+            "one port per matching broker.").AsOutput(),
         Structure("serve.fabric", Shape::RULES, "a list of ports such as [{ peer: peer1.org1 }]",
             "Ports through which real Fabric SDKs reach a simulated peer and its gateway service. "
             "The entries correspond, in order, to the ports given with the option --fabric. "
             "Default: one port per peer, with the simulated node guest1 standing in for all real "
-            "clients."),
-        Own("serve.fabric[].node", Form::TEXT, "guest1", node),
+            "clients.").AsOutput(),
+        Own("serve.fabric[].node", Form::TEXT, "guest1", node).AsOutput(),
         Own("serve.fabric[].peer", Form::TEXT, "peer*",
             "Simulated peer that real clients reach through this port. A wildcard pattern opens "
-            "one port per matching peer."),
+            "one port per matching peer.").AsOutput(),
         Own("serve.realBroker", Form::FLAG, "false",
             "Whether the simulated node named broker forwards its connections to a real broker. "
             "The option --broker sets this key."),
@@ -65,7 +65,7 @@ DescribeServe()
             "Origins of the web pages that may connect to the MQTT ports through WebSocket, in "
             "addition to pages on localhost. The value '*' allows all pages, and 'null' allows "
             "local files and the sandboxed frames of any site.")
-            .OnlyWith({{"serve.realBroker", "false"}}),
+            .OnlyWith({{"serve.realBroker", "false"}}).AsLimit(),
         Own("serve.duration", Form::TIME, "0s",
             "Simulated time for which the ports stay open. Default: the ports stay open until you "
             "press Ctrl-C or the run reaches timeLimit.")
@@ -77,19 +77,19 @@ DescribeServe()
         Own("serve.maxLag", Form::TIME, "50ms",
             "Tolerated lag of the simulation behind wall-clock time. A greater lag causes a "
             "warning and the event lag-exceeded.")
-            .AtLeast(MicroSeconds(1)),
+            .AtLeast(MicroSeconds(1)).AsLimit(),
         Own("serve.maxConnections", Form::COUNT, "2000",
             "Maximum number of concurrent connections from real programs. Additional connections "
             "are closed immediately.")
-            .UpTo(100'000).RelievedBy(Relief::DOUBLING),
+            .UpTo(100'000).RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("serve.maxMemory", Form::SIZE, "2GB",
             "Maximum growth of the simulator's memory while the ports are open. Above this limit, "
             "the simulator refuses new connections of real programs and aborts those with the most "
-            "traffic."),
+            "traffic.").AsLimit(),
         Own("serve.maxRecording", Form::SIZE, "1GB",
             "Maximum size of the file in which the input of real programs is recorded for replay. "
             "At this size, recording stops, but the ports stay open. A later replay ends where the "
-            "recording stopped."),
+            "recording stopped.").AsLimit(),
         Own("serve.recording", Form::TEXT, "",
             "File with the recorded input of real programs. iot-ledger serve writes the file and "
             "sets this key; iot-ledger run replays the file.").As(Shape::FILE),

@@ -55,14 +55,16 @@ DescribeObjectStore()
         Own("storage.objects.pinTime", Form::TIME, "0s",
             "How long the data that an application adds to the object store stays pinned (safe "
             "from garbage collection). 0: the data stays pinned permanently.")
-            .OnlyWith({{"storage.objects.enableGc", "true"}}).AsCost("time to pin an object"),
+            .OnlyWith({{"storage.objects.enableGc", "true"}}).AsCost("time to pin an object")
+            .AsTimer(),
         Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes(),
         Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc"),
         Attribute("storage.objects.storageMax", "ObjectStoreNode", "StorageMax").InBytes()
-            .OnlyWith({{"storage.objects.enableGc", "true"}}),
+            .OnlyWith({{"storage.objects.enableGc", "true"}}).AsLimit(),
         Attribute("storage.objects.collectionPeriod", "ObjectStoreNode", "CollectionPeriod")
-            .OnlyWith({{"storage.objects.enableGc", "true"}}),
-        Attribute("storage.objects.retrievalTimeout", "ObjectStoreNode", "RetrievalTimeout"),
+            .OnlyWith({{"storage.objects.enableGc", "true"}}).AsTimer(),
+        Attribute("storage.objects.retrievalTimeout", "ObjectStoreNode", "RetrievalTimeout")
+            .AsTimer(),
     };
     // clang-format on
     return section;
@@ -88,14 +90,14 @@ DescribeQueue()
             "default.replication.factor).")
             .UpTo(1000),
         Attribute("storage.queue.acks", "QueueProducer", "Acks").WithChoices({"1", "all"}),
-        Attribute("storage.queue.minInsyncReplicas", "QueueBroker", "MinInsyncReplicas"),
+        Attribute("storage.queue.minInsyncReplicas", "QueueBroker", "MinInsyncReplicas").AsLimit(),
         Own("storage.queue.readers", Form::COUNT, "0",
             "Number of additional nodes, named reader1, reader2 …, that read all topics as one "
             "consumer group. If a reader's session expires, the others take over its "
             "partitions.").FromZero().UpTo(1000).AsLoad(),
         Attribute("storage.queue.sessionTimeout", "QueueConsumer", "SessionTimeout")
             .AsSetting("session timeout of a consumer", IfFaults)
-            .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
+            .AtLeast(Seconds(6)).AsTimer(), // Kafka 3.9, group.min.session.timeout.ms
     };
     section.events = {
         {"fenced",
@@ -155,11 +157,11 @@ DescribeStreaming()
         Attribute("storage.streaming.cameras[].keyFrameInterval", "StreamPublisher",
             "KeyFrameInterval"),
         Attribute("storage.streaming.gopCache", "StreamServer", "GopCache"),
-        Attribute("storage.streaming.tokenLifetime", "StreamServer", "TokenLifetime"),
+        Attribute("storage.streaming.tokenLifetime", "StreamServer", "TokenLifetime").AsTimer(),
         Attribute("storage.streaming.startBuffer", "StreamViewer", "StartBuffer")
             .AsSetting("playback buffer").RelievedBy(Relief::DOUBLING),
         Attribute("storage.streaming.resumeBuffer", "StreamViewer", "ResumeBuffer")
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsTimer(),
         Own("storage.streaming.watchTime", Form::TIME, "30s",
             "How long a viewer watches a video stream, measured from when the viewer receives its "
             "access token. A viewer leaves earlier if it requests a stream again and receives the "

@@ -26,18 +26,18 @@ DescribeTraffic()
         Own("traffic.startTime", Form::TIME, "",
             "When publishing starts, measured from the start of the run, whether or not the nodes "
             "have connected. Default: when the clients have connected, and the bridges, gateways "
-            "and ledger on the messages' path are ready.").Optional(),
+            "and ledger on the messages' path are ready.").Optional().AsTimer(),
         Own("traffic.startSpread", Form::TIME, "1s",
             "Each publisher connects at a random time, drawn uniformly between 0 and this value. A "
             "publisher that sleeps between messages (traffic.publishers[].sleep) instead connects "
-            "only when it has messages to send."),
+            "only when it has messages to send.").AsTimer(),
         Own("traffic.patience", Form::TIME, "300s",
             "Inactivity timeout at the start and at the end of the run. Publishing normally starts "
             "when the clients have connected. If no further client connects for this long after "
             "traffic.startSpread has passed, publishing starts anyway. After publishing has ended, "
             "the run waits for the remaining messages until none has arrived for this long. Choose "
             "a timeout above mqtt.maxReconnectDelay, so that clients can "
-            "reconnect.").AtLeast(MilliSeconds(1)).RelievedBy(Relief::DOUBLING),
+            "reconnect.").AtLeast(MilliSeconds(1)).RelievedBy(Relief::DOUBLING).AsTimer(),
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
             "subscriber2 … The key network.trunk configures the subscribers' links. Default: one "
@@ -49,7 +49,7 @@ DescribeTraffic()
         Structure("traffic.subscribers[].topics", Shape::TEXTS,
             "a list of topic filters such as [plant/#]",
             "Topic filters to which each node of the group subscribes. Default: all topics."),
-        Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos"),
+        Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos").AsLimit(),
         Own("traffic.subscribers[].broker", Form::TEXT, "",
             "The broker that the subscribers connect to: broker, or a bridged broker such as "
             "broker1. Default: they are assigned round-robin to the bridged brokers, if "
@@ -96,7 +96,7 @@ DescribeTraffic()
             .OnlyWith({{"sleep", "true"}}).AsSetting("readings per wake-up")
             .RelievedBy(Relief::HALVING, {"energy"}),
         Attribute("traffic.publishers[].awakeTimeout", "TelemetryPublisher", "AwakeTimeout")
-            .OnlyWith({{"sleep", "true"}}).RelievedBy(Relief::DOUBLING),
+            .OnlyWith({{"sleep", "true"}}).RelievedBy(Relief::DOUBLING).AsTimer(),
     };
     section.events = {
         {"telemetry-lost",

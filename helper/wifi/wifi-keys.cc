@@ -5,6 +5,8 @@
  */
 
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 #include "ns3/wifi-rows.h"
 
@@ -19,6 +21,10 @@ DescribeWifi()
     using namespace keytable;
     SectionDescription section{"wifi", {}};
     const auto globs = "names or globs of nodes such as publisher*, device1 or subscriber1";
+    static const KeyNeed otherCell{
+        [](const ValueContext& value) { return value.point.Find("wifi")->entries.size() > 1; },
+        {"no effect, because there is no other cell to share a channel with",
+         "for other traffic on the channel, set wifi.NAME.background.stations"}};
     // clang-format off
     section.keys = {
         Structure("wifi", Shape::NAMED, "a map of cells by name",
@@ -46,7 +52,7 @@ DescribeWifi()
         Own("wifi.*.channel", Form::COUNT, "",
             "Wi-Fi channel number. Cells with the same number share the channel if they are in "
             "range of each other. Cells with different numbers never interfere. Default: the cell "
-            "has a channel to itself.").UpTo(255),
+            "has a channel to itself.").UpTo(255).Needs(otherCell),
         Own("wifi.*.x", Form::NUMBER, "0", "The x coordinate of the access point [m]."),
         Own("wifi.*.y", Form::NUMBER, "0", "The y coordinate of the access point [m]."),
         Own("wifi.*.radius", Form::NUMBER, "10",
@@ -69,13 +75,13 @@ DescribeWifi()
             "access point [m]."),
         Own("wifi.*.txPower", Form::NUMBER, "16",
             "Transmit power of the access point and the stations, from -30 to 40 [dBm]. Default: "
-            "that of ns-3.").RelievedBy(Relief::ADDING_3_DB),
+            "that of ns-3.").RelievedBy(Relief::ADDING_3_DB).AsLimit(),
         Own("wifi.*.sensitivity", Form::NUMBER, "-82",
             "Weakest signal that the stations and the access point receive [dBm], from -100 to "
             "-40. The default is ns-3's, and limits the range to 85 m with the default power and "
             "path loss. An ESP32 receives 802.11b at 1 Mbit/s down to -97 dBm (Espressif, 'ESP32 "
             "Specifications (WiFi Receive)', esp32.com, topic 3096). Higher rates need a stronger "
-            "signal, whatever this key says."),
+            "signal, whatever this key says.").AsLimit(),
         Own("wifi.*.pathLossExponent", Form::NUMBER, "3",
             "Exponent of the log-distance path loss model, from 1 to 10. In free space, the "
             "exponent is 2. Default: that of ns-3.").AsCost("path loss exponent", OnRequest),
@@ -85,7 +91,7 @@ DescribeWifi()
         Own("wifi.*.queue", Form::COUNT, "500",
             "Queue length of the access point and of each station that generates background "
             "traffic (wifi.*.background.stations) [packets]. Packets that do not fit are dropped. "
-            "Default: that of ns-3.").RelievedBy(Relief::DOUBLING),
+            "Default: that of ns-3.").RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("wifi.*.background.stations", Form::COUNT, "0",
             "Number of additional stations that only generate background traffic, by sending "
             "datagrams to the access point. This traffic starts once all stations on the channel "
@@ -112,7 +118,8 @@ DescribeWifi()
             "Idle time after which a station in power save (wifi.*.powerSave) starts to doze. "
             "Default: that of the link profile "
             "wifi-power-save.").AtLeast(MilliSeconds(1)).OnlyWith({{"powerSave", "true"}})
-            .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"}),
+            .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"})
+            .AsTimer(),
         Own("wifi.*.beaconTime", Form::TIME, "5ms",
             "How long a station in power save stays awake to receive a beacon. During this time, "
             "its radio draws the power wifi.*.power.listen. By default, a beacon costs about as "
@@ -121,13 +128,13 @@ DescribeWifi()
         Own("wifi.*.joinTime", Form::TIME, "1556ms",
             "Time that a station needs to join the network after its board wakes from deep sleep. "
             "The frames that a station exchanges to join are not simulated. Default: that of the "
-            "link profile wifi.").AsCost("time to join the network", IfBoardSleeps)
-            .RelievedBy(Relief::HALVING),
+            "link profile wifi.").AsCost("time to join the network")
+            .RelievedBy(Relief::HALVING).Needs(SleepingBoard()),
         Own("wifi.*.power.join", Form::TEXT, "327mW",
             "Mean power that a station's radio draws during wifi.*.joinTime, in addition to the "
             "idle power of its host. If the value is lower than wifi.*.power.listen, the radio "
             "draws wifi.*.power.listen instead. Default: that of the link profile wifi.")
-            .AsCost("radio power while joining the network", ForEnergyIfBoardSleeps),
+            .AsCost("radio power while joining the network", ForEnergy).Needs(SleepingBoard()),
         Own("wifi.*.power.transmit", Form::TEXT, "495mW",
             "Power that a station's radio draws while it transmits, in addition to the idle power "
             "of its host. Default: the power of an ESP32 at 3.3 V, which draws 180 mA while it "

@@ -236,64 +236,6 @@ CheckStations(const ScenarioPoint& point,
     }
 }
 
-/// Warns of entries of `network.links` that select stations only. Their NAT settings do apply.
-void
-WarnOfReplacedLinks(const ScenarioPoint& point)
-{
-    const auto stations = SelectStations(point);
-    for (const auto& link : point.GetEntries("network.links"))
-    {
-        const auto nodes = link.GetNodes("nodes");
-        bool hasStation = false;
-        bool hasOther = false;
-        for (const auto& name : point.GetNodeNames())
-        {
-            (stations.Matches(name) ? hasStation : hasOther) |= nodes.Matches(name);
-        }
-        if (!hasStation || hasOther)
-        {
-            continue;
-        }
-        const std::string reason = "no effect, because these nodes are stations of a Wi-Fi cell";
-        if (!link.Find("natTimeout") && !link.Find("natAction"))
-        {
-            link.Warn("nodes", reason);
-            continue;
-        }
-        for (const char* field : {"profile", "rate", "delay", "loss"})
-        {
-            if (link.FindWritten(field))
-            {
-                link.Warn(field, reason);
-                break; // the resolved scenario spells out what a profile sets
-            }
-        }
-    }
-}
-
-/// Warns of `network.link` if all nodes that would have this link are stations.
-void
-WarnOfReplacedDefault(const ScenarioPoint& point)
-{
-    const auto stations = SelectStations(point);
-    const auto& nodes = point.GetNodeNames();
-    if (std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
-            return !stations.Matches(node) && !point.Get<NodePlan>().Find(node)->hasTrunk;
-        }))
-    {
-        return;
-    }
-    for (const char* field : {"profile", "rate", "delay", "loss"})
-    {
-        const std::string key = std::string("network.link.") + field;
-        if (point.IsChosen(point, key))
-        {
-            point.Warn(key, "no effect, because a Wi-Fi cell replaces the link of its stations");
-            return;
-        }
-    }
-}
-
 class WifiSection : public Section
 {
   public:
@@ -380,8 +322,6 @@ class WifiSection : public Section
                 point.AddWork(CountCellWork(point, cell, stations));
             });
         }
-        WarnOfReplacedLinks(point);
-        WarnOfReplacedDefault(point);
     }
 
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override

@@ -6,6 +6,8 @@
 
 #include "ns3/caliper-row.h"
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -25,6 +27,22 @@ DescribeWorkload()
     const FactorRule ifReported = [](const FactorContext& round) {
         return UseIf(round.GetText("report") != "false");
     };
+    static const KeyNeed rounds{[](const ValueContext& value) { return value.use.hasRounds; },
+                                UnlessImplied("no effect without workload.rounds")};
+    static const KeyNeed gatewaySdk{
+        [](const ValueContext& value) {
+            return value.point.GetText("workload.sdk") == "fabric-gateway";
+        },
+        UnlessImplied("no effect without workload.sdk: fabric-gateway")};
+    static const KeyNeed retries{
+        [](const ValueContext& value) {
+            return value.point.GetCount("workload.conflictRetries") > 0;
+        },
+        {"no effect without workload.conflictRetries"}};
+    static const KeyNeed caller{
+        [](const ValueContext& value) { return value.use.calledNames.count(value.label) > 0; },
+        UnlessImplied("no effect, because nothing invokes this operation",
+                      "name it in the key 'operation' of a round")};
     // clang-format off
     section.keys = {
         Own("workload.workers", Form::COUNT, "1",
@@ -51,14 +69,14 @@ DescribeWorkload()
             "belong to several organizations. If workload.network lists several identities, the "
             "default is their number, and all workers share them. Multiply it by the number of "
             "workers to give each worker its own certificates for those "
-            "names.").UpTo(MOST_CLIENTS),
+            "names.").UpTo(MOST_CLIENTS).AsLimit(),
         Own("workload.connections", Form::CHOICE, "lasting",
             "How clients with the SDK fabric-gateway connect to the gateway peers. lasting: each "
             "client keeps a persistent connection, as a Go application does. caliper: each client "
             "reconnects for every round, as Caliper's workers do, and uses the fixed HTTP/2 "
             "flow-control windows of Node.js. Default with a Caliper benchmark file or workload "
             "module: caliper.")
-            .WithChoices({"lasting", "caliper"}),
+            .WithChoices({"lasting", "caliper"}).Needs(gatewaySdk),
         Own("workload.sdk", Form::CHOICE, "fabric-gateway",
             "Fabric SDK that the clients use. With fabric-gateway, a peer's gateway service "
             "contacts the endorsers and orderers. With the older SDK fabric-network, the client "
@@ -87,26 +105,28 @@ DescribeWorkload()
             "alone.").Optional()
             .OnlyWith({{"workload.sdk", "fabric-network"}})
             .OnlyWith({{"workload.discover", "true"}}),
-        Attribute("workload.niceness", "Process", "Niceness"),
-        Attribute("workload.timeouts.evaluate", "FabricClient", "EvaluateTimeout"),
-        Attribute("workload.timeouts.endorse", "FabricClient", "EndorseTimeout"),
-        Attribute("workload.timeouts.submit", "FabricClient", "SubmitTimeout"),
+        Attribute("workload.niceness", "Process", "Niceness").AsLimit(),
+        Attribute("workload.timeouts.evaluate", "FabricClient", "EvaluateTimeout").AsTimer(),
+        Attribute("workload.timeouts.endorse", "FabricClient", "EndorseTimeout").AsTimer(),
+        Attribute("workload.timeouts.submit", "FabricClient", "SubmitTimeout").AsTimer(),
         // of simulated time, an event at each
-        Attribute("workload.timeouts.commitStatus", "FabricClient", "CommitStatusTimeout"),
+        Attribute("workload.timeouts.commitStatus", "FabricClient", "CommitStatusTimeout")
+            .AsTimer(),
         Own("workload.conflictRetries", Form::COUNT, "0",
             "Maximum number of retries of a workload transaction after a read conflict or "
             "mismatched endorsements. Each retry is endorsed and ordered again, with the same "
             "arguments.")
-            .FromZero().UpTo(MOST_RETRIES),
+            .FromZero().UpTo(MOST_RETRIES).Needs(rounds).AsLimit(),
         Own("workload.conflictBackoff", Form::TIME, "0s",
             "The delay before each retry (see workload.conflictRetries) is drawn uniformly between "
-            "0 and this value."),
-        Attribute("workload.loopTime", "WorkloadRun", "LoopTime").AtLeast(MicroSeconds(1)),
-        Attribute("workload.shortestSleep", "WorkloadRun", "ShortestSleep"),
-        Attribute("workload.roundPause", "WorkloadRun", "RoundPause"),
-        Attribute("workload.settleTime", "LedgerCourse", "SettleTime"),
-        Attribute("workload.retryInterval", "LedgerCourse", "RetryInterval"),
-        Attribute("workload.patience", "LedgerCourse", "Patience"),
+            "0 and this value.").Needs(retries).AsTimer(),
+        Attribute("workload.loopTime", "WorkloadRun", "LoopTime").AtLeast(MicroSeconds(1))
+            .Needs(rounds),
+        Attribute("workload.shortestSleep", "WorkloadRun", "ShortestSleep").Needs(rounds),
+        Attribute("workload.roundPause", "WorkloadRun", "RoundPause").Needs(rounds).AsTimer(),
+        Attribute("workload.settleTime", "LedgerCourse", "SettleTime").AsTimer(),
+        Attribute("workload.retryInterval", "LedgerCourse", "RetryInterval").AsTimer(),
+        Attribute("workload.patience", "LedgerCourse", "Patience").AsTimer(),
         Structure("workload.rounds", Shape::OWN, "a list of rounds",
             "Rounds of the workload, as in a Caliper benchmark file. A round is a phase of the "
             "benchmark with its own operations and send rate. The rounds run one after another.")
@@ -114,7 +134,7 @@ DescribeWorkload()
         Own("workload.rounds[].label", Form::TEXT, "",
             "Unique name of the round in the results."),
         Own("workload.rounds[].description", Form::TEXT, "",
-            "A comment, which has no effect."),
+            "A comment, which has no effect.").AsOutput(),
         Own("workload.rounds[].operation", Form::TEXT, "",
             "Operation that the round's transactions invoke: a predefined operation of the "
             "chaincode, or an entry of workload.operations."),
@@ -159,17 +179,19 @@ DescribeWorkload()
         Own("workload.rounds[].benchmark", Form::TEXT, "",
             "Name of the Caliper benchmark that the round belongs to. When the name changes from "
             "one round to the next, workload modules get new worker processes, and their "
-            "roundIndex starts at 0 again. A list of files in workload.caliper sets this key."),
+            "roundIndex starts at 0 again. A list of files in workload.caliper sets this key.")
+            .AsOutput(),
         Own("workload.rounds[].workers", Form::COUNT, "",
             "Number of workers that take part in the round, at most workload.workers. When the "
             "number changes, workload modules get new worker processes. Default: all "
-            "workers.").UpTo(MOST_WORKERS).RelievedBy(Relief::DOUBLING),
+            "workers.").UpTo(MOST_WORKERS).RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("workload.maxTxNumber", Form::COUNT, "0",
             "Upper limit on the txNumber of each round; larger values are reduced. Rounds that set "
-            "txDuration are not affected. 0: no limit.").FromZero().AsLoad(),
+            "txDuration are not affected. 0: no limit.").FromZero().AsLoad().Needs(rounds)
+            .AsLimit(),
         Own("workload.maxTxDuration", Form::TIME, "0s",
             "Upper limit on the txDuration of each round; longer rounds are shortened. 0: no "
-            "limit.").AsLoad(),
+            "limit.").AsLoad().Needs(rounds).AsLimit(),
         Own("workload.caliper", Form::TEXT, "none",
             "Path of a Caliper benchmark file, or a list of files that run in order on one ledger. "
             "The files define the workers and rounds, so the scenario must not set "
@@ -187,7 +209,7 @@ DescribeWorkload()
         Own("workload.moduleTimeout", Form::TIME, "60s",
             "Wall-clock timeout: the run fails if the JavaScript code of a Caliper workload module "
             "runs for this long without returning control to the "
-            "simulator.").AtLeast(MilliSeconds(100)).Optional(),
+            "simulator.").AtLeast(MilliSeconds(100)).Optional().AsTimer(),
         Structure("workload.modules", Shape::OWN, "a map",
             "Replacements for the workload modules of a Caliper benchmark file (workload.caliper), "
             "keyed by the module's path. Instead of running the JavaScript module, the simulator "
@@ -202,7 +224,7 @@ DescribeWorkload()
             "Named chaincode calls (operations) that workload rounds can invoke, in addition to "
             "the chaincode's predefined operations.").AsLoad(Load::UNORDERED),
         Own("workload.operations.*.function", Form::TEXT, "",
-            "Chaincode function that the operation invokes.").Required(),
+            "Chaincode function that the operation invokes.").Required().Needs(caller),
         Structure("workload.operations.*.arguments", Shape::TEXTS,
             "a list of strings such as [${index}]",
             "Arguments of the function: strings that may contain placeholders such as ${index}, "

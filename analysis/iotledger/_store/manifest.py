@@ -21,6 +21,7 @@ import platform
 import re
 import resource
 import time
+from collections import Counter
 from functools import lru_cache
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
@@ -245,8 +246,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         "profileDigests": profiles,
         **({"codeDigests": {path: digest for (_, path), digest in code.items()}} if code else {}),
         **({"origins": origins} if origins else {}),
-        "warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ()))),
-        **_merge_diagnostics(runs),
+        **_merge_warnings(runs),
         **({"written": runs[0]["written"]} if runs and "written" in runs[0] else {}),
         # The record of a C++ program's run has no facts of the machine, and that of an earlier release no counts.
         **{key: join(run.get(key, 0) for run in runs) for key, join in TOTALS.items()
@@ -271,14 +271,22 @@ def summarize_run(facts: Mapping[str, Any]) -> dict[str, Any]:
     return summary
 
 
-def _merge_diagnostics(runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """The field `diagnostics`, with an entry for each line of `warnings`; none if a run is older than the field."""
+def _merge_warnings(runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The fields `warnings` and `diagnostics`, with an entry for each line; no diagnostics if a run is older than they.
+
+    A cost that one run has charged is in use, whatever the other runs say.
+    """
+    if any(run.get("warnings") and "diagnostics" not in run for run in runs):
+        return {"warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ())))}
     by_line: dict[str, Any] = {}
+    uncharged: Counter[str] = Counter()  # runs, by the key of a cost
     for run in runs:
-        if run.get("warnings") and "diagnostics" not in run:
-            return {}
-        by_line.update(zip(run.get("warnings", ()), run.get("diagnostics", ())))
-    return {"diagnostics": list(by_line.values())}
+        diagnostics = run.get("diagnostics", ())
+        by_line.update(zip(run.get("warnings", ()), diagnostics))
+        uncharged.update({warning["key"] for warning in diagnostics if warning["code"] == "unused-cost"})
+    kept = {line: warning for line, warning in by_line.items()
+            if warning["code"] != "unused-cost" or uncharged[warning["key"]] == len(runs)}
+    return {"warnings": list(kept), "diagnostics": list(kept.values())}
 
 
 def files_in(folder: str | Path) -> list[str]:

@@ -1,0 +1,349 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "key-needs.h"
+
+#include "ns3/boolean.h"
+#include "ns3/name-list.h"
+#include "ns3/network-description.h"
+#include "ns3/operation-cost.h"
+#include "ns3/scenario-point.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+/// @return a time attribute of the radio of some nodes; zero if their link behaves as a wire.
+Time
+GetRadioTime(const NodeDescription& nodes, const std::string& attribute)
+{
+    TimeValue time;
+    if (nodes.link.radio)
+    {
+        nodes.link.radio->GetAttribute(attribute, time);
+    }
+    return time.Get();
+}
+
+bool
+HasPowerSavingMode(const NodeDescription& nodes)
+{
+    BooleanValue psm(false);
+    if (nodes.link.radio)
+    {
+        nodes.link.radio->GetAttribute("Psm", psm);
+    }
+    return psm.Get();
+}
+
+/// @return a field of the entry of `hosts` that some nodes have; null if it has no value.
+const ScenarioValue*
+FindHostField(const ValueContext& value, const NodeDescription& nodes, const std::string& field)
+{
+    return value.point.Find("hosts")->Find(nodes.host->name)->FindPath(field);
+}
+
+/// @return false if it is certain that two groups of nodes have no connection with each other.
+bool
+MayConnect(const ScenarioUse& use, const NodeDescription& one, const NodeDescription& other)
+{
+    const auto isBrokerOf = [](const NodeDescription& broker, const NodeDescription& client) {
+        return broker.set->role == "broker" && (client.broker || client.set->role == "guest");
+    };
+    const auto isOfLedger = [&use](const NodeDescription& nodes) {
+        const bool isOnlyOfMqtt = nodes.broker && nodes.ledger.organizations.empty();
+        return !isOnlyOfMqtt && nodes.set->role != "broker" && use.Get(nodes).partners.empty();
+    };
+    return isBrokerOf(one, other) || isBrokerOf(other, one) ||
+           use.Get(one).partners.count(other.set->role) > 0 ||
+           (isOfLedger(one) && isOfLedger(other));
+}
+
+std::string
+SuggestComputedOperation(const ValueContext& value)
+{
+    std::set<std::string> computed;
+    for (const auto& [role, use] : value.use.roles)
+    {
+        computed.insert(use.operations.begin(), use.operations.end());
+    }
+    if (computed.empty())
+    {
+        return "";
+    }
+    if (computed.count(value.name) > 0)
+    {
+        return "give it to the host of the nodes that compute it";
+    }
+    const std::vector<std::string> names(computed.begin(), computed.end());
+    const auto meant = SuggestOperation(value.name, names);
+    return meant.empty() ? "the nodes compute " + ListNames(names)
+                         : "did you mean '" + meant + "'?";
+}
+
+} // namespace
+
+const RoleUse&
+ScenarioUse::Get(const NodeDescription& nodes) const
+{
+    static const RoleUse ordinary;
+    const auto found = roles.find(nodes.set->role);
+    return found == roles.end() ? ordinary : found->second;
+}
+
+KeyNeed::KeyNeed(ScenarioTest test, DisuseReason why)
+    : isMet(test),
+      disuse(std::move(why))
+{
+}
+
+KeyNeed::KeyNeed(NodeTest test, DisuseReason why, Suggestion suggestion)
+    : isMetBy(test),
+      disuse(std::move(why)),
+      suggest(suggestion)
+{
+}
+
+DisuseReason
+UnlessImplied(std::string reason, std::string hint, DiagnosticCode code)
+{
+    return {std::move(reason), std::move(hint), code, true};
+}
+
+bool
+BoardMaySleep(const NodeDescription& nodes)
+{
+    return nodes.set->rhythm.sleeps || nodes.set->rhythm.pattern == WorkRhythm::PROGRAM;
+}
+
+bool
+HasSleepingRadio(const NodeDescription& nodes)
+{
+    return GetRadioTime(nodes, "SleepAfter").IsStrictlyPositive();
+}
+
+namespace keytable
+{
+
+const KeyNeed&
+SleepingBoard()
+{
+    static const KeyNeed need{
+        [](const ValueContext&, const NodeDescription& nodes) { return BoardMaySleep(nodes); },
+        UnlessImplied("no effect, because none of its nodes goes to deep sleep",
+                      "only device programs do, and traffic.publishers with sleep: true")};
+    return need;
+}
+
+const KeyNeed&
+SleepingRadio()
+{
+    static const KeyNeed need{
+        [](const ValueContext&, const NodeDescription& nodes) { return HasSleepingRadio(nodes); },
+        UnlessImplied("no effect, because the radio has no sleepAfter",
+                      "set it, or choose a link profile that sleeps",
+                      DiagnosticCode::NO_EFFECT)};
+    return need;
+}
+
+const KeyNeed&
+CostOfSleep()
+{
+    static const KeyNeed need{
+        [](const ValueContext&, const NodeDescription& nodes) {
+            return nodes.link.energy || HasPowerSavingMode(nodes) ||
+                   !GetRadioTime(nodes, "WakeTime").IsZero() ||
+                   !GetRadioTime(nodes, "ListenInterval").IsZero();
+        },
+        UnlessImplied("no effect, because the radio's sleep changes neither delay nor energy",
+                      "add wakeTime, listenInterval, psm or a link profile")};
+    return need;
+}
+
+const KeyNeed&
+PowerSavingMode()
+{
+    static const KeyNeed need{
+        [](const ValueContext&, const NodeDescription& nodes) { return HasPowerSavingMode(nodes); },
+        UnlessImplied("no effect without psm: true", "", DiagnosticCode::NO_EFFECT)};
+    return need;
+}
+
+const KeyNeed&
+BoardRadio()
+{
+    static const KeyNeed need{[](const ValueContext&, const NodeDescription& nodes) {
+                                  return nodes.link.profile.empty() && nodes.link.cell.empty();
+                              },
+                              {"no effect with a link profile or a Wi-Fi cell"}};
+    return need;
+}
+
+const KeyNeed&
+Nat()
+{
+    static const KeyNeed need{
+        [](const ValueContext&, const NodeDescription& nodes) { return nodes.nat.has_value(); },
+        UnlessImplied("no effect without natTimeout", "", DiagnosticCode::NO_EFFECT)};
+    return need;
+}
+
+const KeyNeed&
+TcpConnection()
+{
+    static const KeyNeed need{[](const ValueContext& value, const NodeDescription& nodes) {
+                                  return value.use.Get(nodes).connections !=
+                                         RoleUse::Connections::NONE;
+                              },
+                              {"no effect, because none of its nodes has a TCP connection",
+                               "a scheme uses UDP unless authentication.transport is tcp or mqtt"}};
+    return need;
+}
+
+const KeyNeed&
+TlsConnection()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto connections = value.use.Get(nodes).connections;
+            return connections == RoleUse::Connections::TRANSPORT ||
+                   connections == RoleUse::Connections::TLS;
+        },
+        {"no effect, because no node has a TLS connection",
+         "a scheme uses TLS only with authentication.transport: mqtt, or as scheme: tls"}};
+    return need;
+}
+
+const KeyNeed&
+ChosenTransport()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            return value.use.Get(nodes).connections == RoleUse::Connections::TRANSPORT;
+        },
+        {"no effect, because a scheme uses TLS only with authentication.transport: mqtt",
+         "a TLS handshake as a rival needs only scheme: tls",
+         DiagnosticCode::NO_EFFECT}};
+    return need;
+}
+
+const KeyNeed&
+PacketPartner()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto isPartner = [&](const NodeDescription& other) {
+                return other.link.hasPackets && (&other != &nodes || nodes.count > 1) &&
+                       MayConnect(value.use, nodes, other);
+            };
+            const auto& groups = value.network.GetGroups();
+            return !nodes.link.hasPackets || std::any_of(groups.begin(), groups.end(), isPartner);
+        },
+        {"no effect, because a connection is at packet level only if both its ends are",
+         "add the other end, such as the broker, to an entry with fidelity: packet",
+         DiagnosticCode::NO_EFFECT}};
+    return need;
+}
+
+const KeyNeed&
+SecondNodeOnHost()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto isNeighbor = [&nodes](const NodeDescription& other) {
+                return other.host == nodes.host && (&other != &nodes || nodes.count > 1);
+            };
+            const auto& groups = value.network.GetGroups();
+            return !nodes.host->shared || std::any_of(groups.begin(), groups.end(), isNeighbor);
+        },
+        {"no effect, because this entry has only one node",
+         "list all nodes of the machine in the key 'nodes' of one entry"}};
+    return need;
+}
+
+const KeyNeed&
+DiskUser()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto& role = nodes.set->role;
+            return IsAmong(role, {"peer", "orderer", "store", "queue"}) ||
+                   (value.point.Has("storage.objects") &&
+                    IsAmong(role, {"application", "provider"}));
+        },
+        UnlessImplied("no effect, because none of its nodes waits for a disk",
+                      "only peers, orderers, the message queue and the object store do")};
+    return need;
+}
+
+const KeyNeed&
+HostWithoutProfile()
+{
+    static const KeyNeed need{
+        [](const ValueContext&, const NodeDescription& nodes) { return !nodes.host->ownProfile; },
+        UnlessImplied("no effect, because the host of every node has a profile of its own",
+                      "change or remove hosts.NAME.profile")};
+    return need;
+}
+
+const KeyNeed&
+HostWithoutBuffer()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            return FindHostField(value, nodes, "tcp." + value.field) == nullptr;
+        },
+        {"no effect, because the host of every node has a buffer size of its own",
+         "change or remove it in hosts.NAME.tcp"}};
+    return need;
+}
+
+const KeyNeed&
+HostWithoutCost()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto* own = FindHostField(value, nodes, "operations");
+            const bool isReplaced = own && own->Find(value.name);
+            return !isReplaced && nodes.host->operations.count(value.name) > 0;
+        },
+        {"no effect, because every host that computes this operation has a cost of its own",
+         "change or remove it in hosts.NAME.operations",
+         DiagnosticCode::UNUSED_COST}};
+    return need;
+}
+
+const KeyNeed&
+ComputedOperation()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto& use = value.use.Get(nodes);
+            GivenCosts given = nodes.host->operations;
+            given.try_emplace(value.name); // the host may have replaced it
+            const auto isCharged = [&](const std::string& operation) {
+                return FindGivenCost(operation, given) == value.name;
+            };
+            return use.runsProgram ||
+                   std::any_of(use.operations.begin(), use.operations.end(), isCharged);
+        },
+        {"no effect, because none of its nodes is charged this cost",
+         "only the steps of a scheme and node.compute are; TLS, key verification and the ledger "
+         "take their costs from the host's profile",
+         DiagnosticCode::UNUSED_COST},
+        SuggestComputedOperation};
+    return need;
+}
+
+} // namespace keytable
+} // namespace iotledger
+} // namespace ns3
