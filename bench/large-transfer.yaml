@@ -2,7 +2,7 @@
 name: large-transfer
 answer: [mean telemetry.to-broker]
 network:
-  link: { rate: 10Gbps, delay: 0s, queue: 100000 }
+  link: { rate: 10Gbps, queue: 100000 }
   links: [{ nodes: publisher, delay: 50ms }]
 traffic:
   duration: 10s

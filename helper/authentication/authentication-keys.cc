@@ -110,7 +110,8 @@ DescribeAuthentication()
         Attribute("authentication.transport", options, "Transport")
             .WithChoices({"udp", "tcp", "mqtt"}),
         Attribute("authentication.connection", options, "Connection").WithChoices({"new", "open"})
-            .OnlyWith({{"authentication.transport", "tcp"}, tls}).RelievedByChange("new", "open"),
+            .OnlyWith({{"authentication.transport", "tcp"}, tls, {"authentication.transport", "mqtt"}})
+            .RelievedByChange("new", "open"),
         Attribute("authentication.timeout", options, "Timeout").RelievedBy(Relief::DOUBLING)
             .AsTimer(),
         Attribute("authentication.udp.retransmissionTimeout", options, "RetransmissionTimeout")

@@ -354,7 +354,7 @@ DescribeFabric()
             .Needs(couchDb),
         Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, a folder, or none",
             "This chaincode's CouchDB indexes, in the same format as fabric.indexes.").Optional()
-            .Needs(couchDb),
+            .Needs(couchDb).Needs(caller),
         Attribute("fabric.couchDBConfig.cacheSize", "CouchDb", "CacheSize")
             .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}).AsLimit(),
         Attribute("fabric.couchDBConfig.internalQueryLimit", "CouchDb", "InternalQueryLimit")

@@ -342,18 +342,23 @@ AddCalledNames(const ScenarioValue& value, std::set<std::string>& names)
 void
 DescribeLedgerUse(const ScenarioPoint& point, ScenarioUse& use)
 {
-    if (point.Get<LedgerSettings>().workload.rounds.empty())
-    {
-        use.roles["client"].idle =
-            UnlessImplied("no effect, because these clients only set up the channels",
-                          "they send transactions with workload.rounds");
-    }
-    if (!point.GetEntries("workload.operations").empty() ||
-        !point.GetEntries("fabric.chaincodes").empty())
-    {
-        AddCalledNames(point.Print(), use.calledNames);
-    }
     use.hasRounds = !point.Get<LedgerSettings>().workload.rounds.empty();
+    use.roles["client"].onlySetsUp = !use.hasRounds;
+    if (!point.FindWritten("workload.operations") && !point.FindWritten("fabric.chaincodes"))
+    {
+        return;
+    }
+    auto callers = point.Print();
+    const auto operations = GetField(callers, "workload.operations");
+    callers.PutPath("workload.operations", {});
+    AddCalledNames(callers, use.calledNames);
+    for (const auto& [name, location, operation] : operations.entries)
+    {
+        if (use.calledNames.count(name) > 0)
+        {
+            AddCalledNames(operation, use.calledNames);
+        }
+    }
 }
 
 class FabricSection : public Section

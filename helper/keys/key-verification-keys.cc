@@ -5,9 +5,11 @@
  */
 
 #include "ns3/factor-rules.h"
+#include "ns3/key-needs.h"
 #include "ns3/key-verification-rows.h"
 #include "ns3/node-group.h"
 #include "ns3/own-parts.h"
+#include "ns3/scenario-fields.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -30,6 +32,12 @@ DescribeKeyVerification()
     const FactorRule ifRated = [](const FactorContext& context) {
         return UseIf(context.GetText("keyVerification.rate") != "0");
     };
+    static const KeyNeed delay{
+        [](const ValueContext& value) {
+            return GetField(value.entry, "handlingDelay").text != "0s" ||
+                   GetField(value.entry, "answerDelay").text != "0s";
+        },
+        {"no effect without handlingDelay or answerDelay"}};
     // clang-format off
     section.keys = {
         Own("keyVerification.protocol", Form::CHOICE, "mtp",
@@ -72,7 +80,7 @@ DescribeKeyVerification()
         Attribute("keyVerification.dataSendEnds", "MtpExperiment", "DataSendEnds")
             .WithChoices({"recipient", "everyone"}).OnlyWith({{"keyVerification.protocol", "mtp"}}),
         Attribute("keyVerification.scheduling.delayProbability", "DeviceScheduling",
-            "DelayProbability").AsCost("probability of a scheduling delay"),
+            "DelayProbability").AsCost("probability of a scheduling delay").Needs(delay),
         Attribute("keyVerification.scheduling.handlingDelay", "DeviceScheduling", "HandlingDelay")
             .OnlyWith({delayed}).AsCost("scheduling delay").RelievedBy(Relief::HALVING),
         Attribute("keyVerification.scheduling.answerDelay", "DeviceScheduling", "AnswerDelay")

@@ -36,7 +36,8 @@ TakesGeneralQos(const ValueContext& value)
             }
         }
     }
-    return point.Has("keyVerification") || point.FindText("authentication.transport") == "mqtt";
+    return point.Has("keyVerification") || point.Has("devices") ||
+           point.FindText("authentication.transport") == "mqtt";
 }
 
 } // namespace
@@ -70,8 +71,8 @@ DescribeMqtt()
     static const KeyNeed generalQos{
         TakesGeneralQos,
         UnlessImplied("no effect, because every client has a QoS of its own",
-                      "change or remove the qos of the groups in traffic; device programs, "
-                      "gateways and real clients always choose theirs")};
+                      "change or remove the qos of the groups in traffic; gateways and "
+                      "real clients always choose theirs")};
     // clang-format off
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "mosquitto",

@@ -68,6 +68,16 @@ MayConnect(const ScenarioUse& use, const NodeDescription& one, const NodeDescrip
            (isOfLedger(one) && isOfLedger(other));
 }
 
+/// @return whether nodes that have the @p given costs are charged the one with this name.
+bool
+IsCharged(const std::string& name, const GivenCosts& given, const RoleUse& use)
+{
+    const auto takesIt = [&](const std::string& operation) {
+        return FindGivenCost(operation, given) == name;
+    };
+    return std::any_of(use.operations.begin(), use.operations.end(), takesIt);
+}
+
 std::string
 SuggestComputedOperation(const ValueContext& value)
 {
@@ -255,18 +265,13 @@ PacketPartner()
 }
 
 const KeyNeed&
-SecondNodeOnHost()
+MeasuredEnergy()
 {
     static const KeyNeed need{
         [](const ValueContext& value, const NodeDescription& nodes) {
-            const auto isNeighbor = [&nodes](const NodeDescription& other) {
-                return other.host == nodes.host && (&other != &nodes || nodes.count > 1);
-            };
-            const auto& groups = value.network.GetGroups();
-            return !nodes.host->shared || std::any_of(groups.begin(), groups.end(), isNeighbor);
+            return nodes.set->role != "ca" || !value.point.Has("platform");
         },
-        {"no effect, because this entry has only one node",
-         "list all nodes of the machine in the key 'nodes' of one entry"}};
+        {"no effect, because the energy of a certificate authority is not recorded"}};
     return need;
 }
 
@@ -276,12 +281,12 @@ DiskUser()
     static const KeyNeed need{
         [](const ValueContext& value, const NodeDescription& nodes) {
             const auto& role = nodes.set->role;
-            return IsAmong(role, {"peer", "orderer", "store", "queue"}) ||
+            return IsAmong(role, {"peer", "orderer", "queue"}) ||
                    (value.point.Has("storage.objects") &&
                     IsAmong(role, {"application", "provider"}));
         },
         UnlessImplied("no effect, because none of its nodes waits for a disk",
-                      "only peers, orderers, the message queue and the object store do")};
+                      "only peers, orderers, queue brokers and the users of the object store do")};
     return need;
 }
 
@@ -308,39 +313,39 @@ HostWithoutBuffer()
 }
 
 const KeyNeed&
-HostWithoutCost()
-{
-    static const KeyNeed need{
-        [](const ValueContext& value, const NodeDescription& nodes) {
-            const auto* own = FindHostField(value, nodes, "operations");
-            const bool isReplaced = own && own->Find(value.name);
-            return !isReplaced && nodes.host->operations.count(value.name) > 0;
-        },
-        {"no effect, because every host that computes this operation has a cost of its own",
-         "change or remove it in hosts.NAME.operations",
-         DiagnosticCode::UNUSED_COST}};
-    return need;
-}
-
-const KeyNeed&
 ComputedOperation()
 {
     static const KeyNeed need{
         [](const ValueContext& value, const NodeDescription& nodes) {
             const auto& use = value.use.Get(nodes);
-            GivenCosts given = nodes.host->operations;
-            given.try_emplace(value.name); // the host may have replaced it
-            const auto isCharged = [&](const std::string& operation) {
-                return FindGivenCost(operation, given) == value.name;
-            };
-            return use.runsProgram ||
-                   std::any_of(use.operations.begin(), use.operations.end(), isCharged);
+            return use.runsProgram || IsCharged(value.name, {{value.name, Time()}}, use);
         },
         {"no effect, because none of its nodes is charged this cost",
          "only the steps of a scheme and node.compute are; TLS, key verification and the ledger "
          "take their costs from the host's profile",
          DiagnosticCode::UNUSED_COST},
         SuggestComputedOperation};
+    return need;
+}
+
+const KeyNeed&
+NoOtherCost()
+{
+    static const KeyNeed need{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const auto* own = FindHostField(value, nodes, "operations");
+            const bool isGeneral = value.label.empty();
+            const auto& given = nodes.host->operations;
+            if ((isGeneral && own && own->Find(value.name)) || given.count(value.name) == 0)
+            {
+                return false;
+            }
+            const auto& use = value.use.Get(nodes);
+            return use.runsProgram || IsCharged(value.name, given, use);
+        },
+        {"no effect, because another entry overrides it wherever the operation is computed",
+         "a host's own entry comes before crypto.operations, and one with a size before one without",
+         DiagnosticCode::UNUSED_COST}};
     return need;
 }
 

@@ -51,7 +51,8 @@ struct RoleUse
     std::set<std::string> partners{};   //!< roles that they send to without a broker or a ledger
     std::set<std::string> operations{}; //!< that they compute by name, as OperationCost reads it
     bool runsProgram{false};            //!< which can compute any operation
-    std::optional<DisuseReason> idle{}; //!< they carry no load, and so take no value
+    bool onlySetsUp{false};             //!< what they do ends before the load begins
+    std::optional<DisuseReason> idle{}; //!< they do nothing, and so take no value
 };
 
 /// What the sections of a scenario say of their nodes, in Section::DescribeUse. Internal.
@@ -124,12 +125,12 @@ const KeyNeed& TcpConnection();
 const KeyNeed& TlsConnection();
 const KeyNeed& ChosenTransport(); //!< a connection that follows `network.transport`
 const KeyNeed& PacketPartner();   //!< for the fidelity packet, the same at the other end
-const KeyNeed& SecondNodeOnHost();
+const KeyNeed& MeasuredEnergy();
 const KeyNeed& DiskUser();
 const KeyNeed& HostWithoutProfile();
 const KeyNeed& HostWithoutBuffer(); //!< of the same name as the key
-const KeyNeed& HostWithoutCost();   //!< for the operation that an entry of the key names
 const KeyNeed& ComputedOperation();
+const KeyNeed& NoOtherCost(); //!< that overrides the given cost of an operation
 
 } // namespace keytable
 } // namespace iotledger

@@ -6,8 +6,10 @@
 
 #include "ns3/factor-rules.h"
 #include "ns3/key-needs.h"
+#include "ns3/network-description.h"
 #include "ns3/network-rows.h"
 #include "ns3/profile-file.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -69,6 +71,13 @@ DescribeNetwork()
                                 (has("broker") && host.GetText("mqtt.threads") != "1");
         return isParallel ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
     };
+    static const KeyNeed computation{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            const bool onlyRoutes = nodes.set->key == "storage.objects.nodes";
+            return !onlyRoutes || value.point.GetText("network.transport") == "tls";
+        },
+        {"no effect, because a bootstrap server computes nothing without TLS",
+         "the data is hashed by the applications and providers"}};
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",
@@ -136,13 +145,13 @@ DescribeNetwork()
             .Needs(CostOfSleep()).AsTimer(),
         Attribute("network.link.listenInterval", "Radio", "ListenInterval").Optional()
             .AsSetting("listen interval of the radio")
-            .RelievedBy(Relief::HALVING, {"energy"}).Needs(SleepingRadio()),
+            .RelievedBy(Relief::HALVING, {"energy"}).Needs(SleepingRadio()).AsTimer(),
         Attribute("network.link.joinTime", "Radio", "JoinTime").Optional()
             .AsCost("time to join the network").RelievedBy(Relief::HALVING).Needs(SleepingBoard()),
         Attribute("network.link.releaseAssistance", "Radio", "ReleaseAssistance").Optional()
-            .AsSetting("release assistance", ForEnergy).Needs(SleepingRadio()),
+            .AsSetting("release assistance", ForEnergy).Needs(SleepingRadio()).AsTimer(),
         Attribute("network.link.psm", "Radio", "Psm").Optional()
-            .AsSetting("power saving mode", ForEnergy).Needs(SleepingRadio()),
+            .AsSetting("power saving mode", ForEnergy).Needs(SleepingRadio()).AsTimer(),
         Attribute("network.link.activeTimer", "Radio", "ActiveTimer").Optional()
             .AsSetting("time until power saving mode")
             .RelievedBy(Relief::DOUBLING, {"energy"}).Needs(PowerSavingMode()).AsTimer(),
@@ -227,13 +236,13 @@ DescribeNetwork()
             .Needs(CostOfSleep()).AsTimer(),
         Attribute("network.links[].listenInterval", "Radio", "ListenInterval").Optional()
             .AsSetting("listen interval of the radio").RelievedBy(Relief::HALVING)
-            .Needs(SleepingRadio()),
+            .Needs(SleepingRadio()).AsTimer(),
         Attribute("network.links[].joinTime", "Radio", "JoinTime").Optional()
             .AsCost("time to join the network").RelievedBy(Relief::HALVING).Needs(SleepingBoard()),
         Attribute("network.links[].releaseAssistance", "Radio", "ReleaseAssistance").Optional()
-            .AsSetting("release assistance", ForEnergy).Needs(SleepingRadio()),
+            .AsSetting("release assistance", ForEnergy).Needs(SleepingRadio()).AsTimer(),
         Attribute("network.links[].psm", "Radio", "Psm").Optional()
-            .AsSetting("power saving mode", ForEnergy).Needs(SleepingRadio()),
+            .AsSetting("power saving mode", ForEnergy).Needs(SleepingRadio()).AsTimer(),
         Attribute("network.links[].activeTimer", "Radio", "ActiveTimer").Optional()
             .AsSetting("time until power saving mode")
             .RelievedBy(Relief::DOUBLING, {"energy"}).Needs(PowerSavingMode()).AsTimer(),
@@ -267,7 +276,7 @@ DescribeNetwork()
         Structure("crypto.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
             "CPU times of operations on all hosts, by name: see hosts.*.operations, which "
             "overrides them.").Optional().AsCost("given time of an operation")
-            .Needs(ComputedOperation()).Needs(HostWithoutCost()),
+            .Needs(ComputedOperation()).Needs(NoOtherCost()),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role, except those that another "
@@ -283,17 +292,18 @@ DescribeNetwork()
             "CPU times of operations by name, for authentication schemes and for node.compute in "
             "device programs. They add to those of the host's profile, or override them. TLS, key "
             "verification and the ledger always use the profile.")
-            .Optional().AsCost("given time of an operation").Needs(ComputedOperation()),
+            .Optional().AsCost("given time of an operation").Needs(ComputedOperation())
+            .Needs(NoOtherCost()),
         Attribute("hosts.*.cores", "Host", "Cores").AsSetting("number of cores", ifParallel)
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("hosts.*.speed", "Host", "Speed")
             .AsCost("CPU speed", unlessBroker)
             .AsCost("CPU speed, which scales all of the broker's costs", ifBroker)
-            .RelievedBy(Relief::DOUBLING),
+            .RelievedBy(Relief::DOUBLING).Needs(computation),
         Own("hosts.*.shared", Form::FLAG, "false",
             "true: all nodes that this entry selects run on one machine. false: each node has its "
             "own machine. Nodes on one machine share its cores and disk, but keep their own links, "
-            "which messages between them cross.").Needs(SecondNodeOnHost()),
+            "which messages between them cross.").AsLimit(),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes of equal "
             "priority get equal shares of the cores. In a scenario with a ledger, the default is "
@@ -333,18 +343,19 @@ DescribeNetwork()
         Own("hosts.*.power.idle", Form::TEXT, "",
             "Power that the host draws when all its cores are idle, such as 11mW. The units are "
             "uW, mW, W and kW. Each power can also be a current in nA, uA, mA or A: see "
-            "hosts.*.power.voltage.").AsCost("idle power", ForEnergy),
+            "hosts.*.power.voltage.").AsCost("idle power", ForEnergy).Needs(MeasuredEnergy()),
         Own("hosts.*.power.busy", Form::TEXT, "",
             "Power that the host draws when all its cores are busy. Default: the idle power, plus "
             "the number of cores times the power per busy core in the host's crypto profile.")
-            .AsCost("power with busy cores", ForEnergy),
+            .AsCost("power with busy cores", ForEnergy).Needs(MeasuredEnergy()),
         Own("hosts.*.power.sleep", Form::TEXT, "",
             "Power that the host draws in deep sleep, such as 33uW. Default: the value in the "
             "host's crypto profile (hosts.*.profile), or the idle power if the profile has no such "
             "value.").AsCost("power in deep sleep", ForEnergy).Needs(SleepingBoard()),
         Own("hosts.*.power.voltage", Form::TEXT, "",
             "Supply voltage, such as 3.3V. It converts the currents in hosts.*.power to powers. "
-            "Default: hosts.*.battery.voltage, or else the voltage in the host's crypto profile."),
+            "Default: hosts.*.battery.voltage, or else the voltage in the host's crypto profile.")
+            .Needs(MeasuredEnergy()),
         Own("hosts.*.wakeTime", Form::TIME, "",
             "Time that the host needs to boot from deep sleep, excluding the time to join the "
             "network. Default: the value in the host's crypto profile (hosts.*.profile), or 0 if "
@@ -358,7 +369,8 @@ DescribeNetwork()
         Own("hosts.*.battery.capacity", Form::TEXT, "",
             "Nominal capacity of the battery, as a charge such as 2400mAh (units mAh and Ah) or as "
             "an energy such as 8.6Wh (units mWh, Wh, kWh, J and kJ).").MayStandAlone()
-            .AsSetting("battery capacity", ForEnergy).RelievedBy(Relief::DOUBLING),
+            .AsSetting("battery capacity", ForEnergy).RelievedBy(Relief::DOUBLING)
+            .Needs(MeasuredEnergy()),
         Own("hosts.*.battery.voltage", Form::TEXT, "",
             "Nominal voltage of the battery, used to convert a capacity in mAh or Ah to energy. "
             "Default: 3.6V, the voltage of a lithium thionyl chloride cell.")

@@ -152,6 +152,12 @@ CheckMachines(ScenarioPoint& point)
         point.GetRecovery().NoteUnchecked();
         return;
     }
+    if (profiles.count(point.GetText("crypto.profile")) == 0) // every host has its own
+    {
+        point.Attempt({}, [&] {
+            point.CheckProfile("crypto.profile", "a crypto profile", CryptoProfile::Load);
+        });
+    }
     if (!hosts.front().isRole) // the hosts of roles claim no node twice
     {
         point.Attempt({}, [&] { CheckHosts(hosts, point.GetNodeNames(), {}, profiles); });

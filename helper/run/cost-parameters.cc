@@ -14,6 +14,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/value-takers.h"
 
+#include <algorithm>
 #include <cmath>
 #include <map>
 #include <utility>
@@ -316,13 +317,17 @@ class ParameterList
         return declared;
     }
 
-    /// Completes a row and adds it, if a node takes it, and it has a number or a flag.
+    /// Completes a row and adds it, if a node with load takes it, and it has a number or a flag.
     void Add(ParameterRow row,
              const std::string& text,
              const DeclaredFactor& declared,
              const ValuePlace& place)
     {
-        const auto takers = m_takers.Find(place, declared.needs).nodes;
+        auto takers = m_takers.Find(place, declared.needs).nodes;
+        const auto hasNoLoad = [this](const NodeDescription* group) {
+            return m_takers.GetUse().Get(*group).onlySetsUp;
+        };
+        takers.erase(std::remove_if(takers.begin(), takers.end(), hasNoLoad), takers.end());
         if (takers.empty())
         {
             return;

@@ -103,6 +103,12 @@ ValueTakers::ValueTakers(const ScenarioPoint& point, const NetworkDescription& n
     }
 }
 
+const ScenarioUse&
+ValueTakers::GetUse() const
+{
+    return m_use;
+}
+
 void
 ValueTakers::SetComputed(const std::string& role, std::set<std::string> operations)
 {

@@ -64,6 +64,8 @@ class ValueTakers
 
     Takers Find(const ValuePlace& place, const std::vector<const KeyNeed*>& needs) const;
 
+    const ScenarioUse& GetUse() const;
+
     /// Says which operations the programs of a role have computed, which only a run can tell.
     void SetComputed(const std::string& role, std::set<std::string> operations);
 

@@ -57,8 +57,8 @@ DescribeObjectStore()
             "from garbage collection). 0: the data stays pinned permanently.")
             .OnlyWith({{"storage.objects.enableGc", "true"}}).AsCost("time to pin an object")
             .AsTimer(),
-        Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes(),
-        Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc"),
+        Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes().AsLimit(),
+        Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc").AsTimer(),
         Attribute("storage.objects.storageMax", "ObjectStoreNode", "StorageMax").InBytes()
             .OnlyWith({{"storage.objects.enableGc", "true"}}).AsLimit(),
         Attribute("storage.objects.collectionPeriod", "ObjectStoreNode", "CollectionPeriod")

@@ -10,6 +10,8 @@
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -39,10 +41,17 @@ DescribeWorkload()
             return value.point.GetCount("workload.conflictRetries") > 0;
         },
         {"no effect without workload.conflictRetries"}};
+    // The map is a collection of definitions, of which a scenario may invoke only some.
     static const KeyNeed caller{
-        [](const ValueContext& value) { return value.use.calledNames.count(value.label) > 0; },
-        UnlessImplied("no effect, because nothing invokes this operation",
-                      "name it in the key 'operation' of a round")};
+        [](const ValueContext& value) {
+            const auto isCalled = [&value](const ScenarioEntry& operation) {
+                return value.use.calledNames.count(operation.key) > 0;
+            };
+            const auto& operations = value.point.FindWritten("workload.operations")->entries;
+            return std::any_of(operations.begin(), operations.end(), isCalled);
+        },
+        UnlessImplied("no effect, because nothing invokes any of these operations",
+                      "name one in the key 'operation' of a round")};
     // clang-format off
     section.keys = {
         Own("workload.workers", Form::COUNT, "1",
@@ -222,9 +231,9 @@ DescribeWorkload()
             "given arguments; in a list, the first match applies."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
             "Named chaincode calls (operations) that workload rounds can invoke, in addition to "
-            "the chaincode's predefined operations.").AsLoad(Load::UNORDERED),
+            "the chaincode's predefined operations.").AsLoad(Load::UNORDERED).Needs(caller),
         Own("workload.operations.*.function", Form::TEXT, "",
-            "Chaincode function that the operation invokes.").Required().Needs(caller),
+            "Chaincode function that the operation invokes.").Required(),
         Structure("workload.operations.*.arguments", Shape::TEXTS,
             "a list of strings such as [${index}]",
             "Arguments of the function: strings that may contain placeholders such as ${index}, "

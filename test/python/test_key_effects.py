@@ -5,13 +5,12 @@
 
 import iotledger as il
 import pytest
-import yaml
 from key_effects import scenarios
-from key_effects.trials import Bench, Effect, list_changes
+from key_effects.trials import Bench, Effect, list_changes, resolve
 
 
 def test_every_key_has_a_place_and_a_value_in_some_scenario():
-    resolved = [yaml.safe_load(scenarios.make(name).to_yaml()) for name in scenarios.SCENARIOS]
+    resolved = [resolve(scenarios.make(name)) for name in scenarios.SCENARIOS]
 
     untried = [
         row["key"]

@@ -82,7 +82,7 @@ UNUSED = [
     ),
     (
         "crypto: { operations: { modexp: 1ms } }\nhosts: { user: { operations: { modexp(2048): 2ms } } }\n" + SCHEME,
-        "crypto.operations.modexp", "a cost of its own",
+        "crypto.operations.modexp", "another entry overrides it",
     ),
     (
         "crypto: { operations: { sha-256: 1ms } }\nkeyVerification: { devices: 3 }\n",

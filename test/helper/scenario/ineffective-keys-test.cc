@@ -44,8 +44,9 @@ TEST(IneffectiveKeys, AreWarnedOfWhereTheyStand)
          "f.yaml:2: mqtt.maxQueuedBytes: no effect with mqtt.qos: 0"},
         {DEVICES +
              "network: { fidelity: message,\n links: [{ nodes: device1, fidelity: packet }] }\n",
-         "f.yaml:3: network.links[].fidelity: no effect, because packet level needs a second node "
-         "at packet level"},
+         "f.yaml:3: network.links[].fidelity: no effect, because a connection is at packet level "
+         "only if both its ends are; add the other end, such as the broker, to an entry with "
+         "fidelity: packet"},
         {"keyVerification: { topics: [{ name: A, subscribers: [1] }] }\n",
          "f.yaml:1: keyVerification.topics:" + sscp},
         {"keyVerification: { protectTopicKey: true }\n",

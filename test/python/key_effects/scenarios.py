@@ -12,15 +12,17 @@ import yaml
 
 async def meter(node):
     """A device program that uses all that a key can give it."""
-    await node.subscribe("prices", qos=1)
+    await node.subscribe("prices")
     for _ in range(2):
         await node.compute({"sha-256": 2})
-        await node.publish("prices", "x" * 3000, qos=1)
-        await node.sleep(1)
+        await node.publish("prices", "x" * 3000)
+        await node.sleep(0.5)
+        await node.deep_sleep(0.5)
 
 
 async def auditor(node):
-    await node.sleep(1)
+    await node.compute({"sha-256": 2})
+    await node.deep_sleep(0.5)
     await node.submit("CreateAsset", node.name, "red", "1", "me", "1")
 
 
@@ -51,8 +53,9 @@ workload:
 RATE = {"type": "fixed-rate", "opts": {"tps": 20}}
 RADIO = {"sleepAfter": "100ms", "wakeTime": "20ms", "natTimeout": "90s"}
 PLATFORM = """
-network: { fidelity: message }
+network: { fidelity: message, link: { duty: 1 } }
 fabric: { organizations: 1, orderers: 1, BatchTimeout: 100ms }
+workload: { patience: 20s }
 platform:
   duration: 2s
   providers: [{ services: [lock] }]
@@ -144,8 +147,8 @@ SCENARIOS = {
             },
             "hosts.publisher": {"power": {"idle": "2mA", "busy": "9mA", "voltage": "3V"}},
             "traffic.duration": "20s",
-            "traffic.publishers[0]": {"count": 2, "arrivals": "bursts", "interval": "1s", "burstLength": 2, "pause": "4s"},
-            "traffic.publishers[0].qos": 1,
+            "traffic.publishers[0]": {"count": 2, "arrivals": "bursts", "interval": "1s", "burstLength": "3s", "pause": "4s"},
+            "mqtt.qos": 1,
         },
     ),
     "key verification": ("keyVerification: { devices: 4, rounds: 2, payload: 20KB }", {}),
@@ -175,9 +178,9 @@ SCENARIOS = {
         },
     ),
     "scheme over UDP": (SCHEME, {"mqtt": {}, "authentication.parties.spare": 1}),
-    "scheme over TCP": (SCHEME, {"network.fidelity": "message", "authentication.transport": "tcp"}),
+    "scheme over TCP": (SCHEME, {"network.fidelity": "message", "authentication.transport": "tcp", "mqtt": {}}),
     "scheme over MQTT": (SCHEME, {"network.fidelity": "message", "authentication.transport": "mqtt"}),
-    "TLS as a scheme": (SCHEME, {"network.fidelity": "message", "authentication.scheme": "tls"}),
+    "TLS as a scheme": (SCHEME, {"network.fidelity": "message", "authentication.scheme": "tls", "mqtt": {}}),
     "device program": (
         "network: { fidelity: message }",
         {"devices": {"duration": "4s", "meter": {"program": meter, "count": 2}}},
@@ -187,6 +190,7 @@ SCENARIOS = {
         LEDGER,
         {
             "fabric": {"organizations": [{"name": "Org1"}, {"name": "Org2"}], "version": "3.1", "OrdererType": "BFT"},
+            "network.link.duty": 1,  # a radio that changes nothing, except the order of events
             "fabric.stateDatabase": "CouchDB",
             "fabric.organizations[0].peers": 2,
             "fabric.chaincodes": {"store": {"chaincode": "key-value"}},
@@ -209,7 +213,7 @@ SCENARIOS = {
     "platform with gateways": (
         PLATFORM + TELEMETRY,
         {
-            "platform.gateways": {"count": 1, "protocol": "mtp", "topics": [{"topic": "telemetry/publisher1", "service": "lock"}]},
+            "platform.gateways": {"count": 1, "topics": [{"topic": "telemetry/publisher1", "service": "lock"}]},
             "traffic.publishers[0].payload": "100B",
         },
     ),
@@ -234,7 +238,11 @@ SCENARIOS = {
         {"serve": {"duration": "1s", "mqtt": [{"node": "guest1"}], "fabric": [{"node": "guest2"}]}},
     ),
 }
-IDLE = {"scheme over UDP": ("broker", "spare")}  # nodes whose own rows are no result
+IDLE = {  # nodes whose own rows are no result
+    "scheme over UDP": ("broker", "spare"),
+    "scheme over TCP": ("broker",),
+    "TLS as a scheme": ("broker",),
+}
 
 
 def make(name):

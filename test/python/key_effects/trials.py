@@ -44,7 +44,17 @@ VALUES = {
     "wifi.*.rate": ["6Mbps"],
     "loss": [0.2],
     "delayProbability": [1],
-    "indexes": [["color"]],
+    "indexes": [["Color"]],
+    "endorsers": [["Org2MSP"]],
+    "faults": [[{"type": "link-down", "node": "*", "at": "1s", "duration": "1s"}]],
+    "explore.faults": [2],
+    "maxQos": [0],
+    "check": ["plant:judge"],
+    "cutRule": ["plant:Rule"],
+    "users[].name": ["other"],
+    "credentials[].user": ["other"],
+    "topics[].subscribers": [[3, 4]],
+    "authentication.device": ["server"],
 }
 
 
@@ -86,6 +96,16 @@ def record(scenario, idle):
             for table in Path(folder).glob("*.csv")
             if table.stem not in DESCRIPTIONS
         }
+
+
+def resolve(scenario):
+    """Return a scenario with its defaults, but without the predefined operations of chaincodes."""
+    resolved = yaml.safe_load(scenario.to_yaml())
+    operations = resolved.get("workload", {}).get("operations", {})
+    for name in list(operations):
+        if f"workload.operations.{name}.function" not in scenario.core.written:
+            del operations[name]
+    return resolved
 
 
 def find_places(pattern, resolved):
@@ -147,12 +167,10 @@ def list_changes(row, resolved):
 
 
 def is_about(warning, row):
-    """Return whether a warning names a row's key, or a map that it is in."""
+    """Return whether a warning names a row's key, a map around it, or a key within it."""
     named = re.sub(r"\[\d*\]", "", warning.key).split(".")
     pattern = row["key"].replace("[]", "").split(".")
-    return len(named) <= len(pattern) + 1 and all(
-        step in (name, "*") for name, step in zip(named, pattern)
-    )
+    return all(step in (name, "*") for name, step in zip(named, pattern))
 
 
 class Bench:
@@ -162,8 +180,8 @@ class Bench:
         self.scenario = scenario
         self.idle = idle
         self.text = scenario.to_yaml()
-        self.resolved = yaml.safe_load(self.text)
-        self.warnings = {(warning.code, warning.key) for warning in scenario.diagnostics}
+        self.resolved = resolve(scenario)
+        self.warnings = {(w.code, w.key, w.value) for w in scenario.diagnostics}
         self.tables = record(scenario, idle)
 
     def find_effect(self, row, key, value):
@@ -171,7 +189,7 @@ class Bench:
             changed = self.scenario.copy().set(key, value)
         except il.ScenarioError:
             return Effect.REFUSED
-        warnings = [w for w in changed.diagnostics if (w.code, w.key) not in self.warnings]
+        warnings = [w for w in changed.diagnostics if (w.code, w.key, w.value) not in self.warnings]
         codes = {warning.code.label for warning in warnings if is_about(warning, row)}
         is_unused = not codes.isdisjoint(UNUSED)
         if codes and not is_unused:

@@ -56,7 +56,7 @@ def _find_new_warning(scenario: il.Scenario) -> str:
     """A key that only the resolved scenario calls ineffective, though nobody wrote it; empty: there is none."""
     known = {warning.key for warning in scenario.diagnostics}
     for warning in il.Scenario.parse(scenario.to_yaml()).diagnostics:
-        if warning.code.label == "no-effect" and warning.key not in known:
+        if warning.code.label in ("no-effect", "unused-value", "unused-cost") and warning.key not in known:
             return f"a warning of the resolved scenario only: {warning}"
     return ""
 
