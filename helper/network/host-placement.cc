@@ -25,14 +25,15 @@ namespace iotledger
 namespace
 {
 
-/// Adds the times of a map of operations, or replaces them. @throws ScenarioError
-void
-ReadGivenCosts(const ScenarioFields& fields, const std::string& field, GivenCosts& costs)
+/// @return the times of a map of operations. @throws ScenarioError
+GivenCosts
+ReadGivenCosts(const ScenarioFields& fields, const std::string& field)
 {
+    GivenCosts costs;
     const auto* map = fields.Find(field);
     if (!map)
     {
-        return;
+        return costs;
     }
     for (const auto& [name, location, value] : map->entries)
     {
@@ -45,6 +46,7 @@ ReadGivenCosts(const ScenarioFields& fields, const std::string& field, GivenCost
         }
         costs[name] = *time;
     }
+    return costs;
 }
 
 HostPlacement
@@ -98,8 +100,8 @@ ReadHost(ScenarioFields& fields, const ScenarioFields& scenario, const ScenarioP
     fields.Take("background.memory", &ScenarioFields::GetSize, host.background.memory);
     fields.Take("background.sending", &ScenarioFields::GetRate, host.background.sending);
     fields.Take("background.writing", &ScenarioFields::GetRate, host.background.writing);
-    ReadGivenCosts(scenario, "crypto.operations", host.operations);
-    ReadGivenCosts(fields, "operations", host.operations);
+    const auto general = ReadGivenCosts(scenario, "crypto.operations");
+    host.operations = OverrideGivenCosts(general, ReadGivenCosts(fields, "operations"));
     return host;
 }
 

@@ -42,6 +42,54 @@ SplitOperationName(const std::string& name)
     return {name.substr(0, open), name.substr(open + 1, name.size() - open - 2)};
 }
 
+/// @return the operation of the profiles that has this name; null for a name of the user's own.
+const CryptoOperationEntry*
+FindOperationEntry(const std::string& base)
+{
+    for (const auto& entry : CRYPTO_OPERATIONS)
+    {
+        if (entry.name == base && CanBeNamed(entry.operation))
+        {
+            return &entry;
+        }
+    }
+    return nullptr;
+}
+
+/// @return [bit] the size in a name's brackets, or else the operation's default size. There is none
+/// if it cannot be read, nor for a bare number after a name of the user's own, whose unit is
+/// unknown.
+std::optional<uint64_t>
+ReadOperationBits(const std::string& name)
+{
+    const auto [base, text] = SplitOperationName(name);
+    const auto* entry = FindOperationEntry(base);
+    const auto kind = entry ? entry->kind : CostKind::FIXED;
+    if (kind == CostKind::BY_KEY_SIZE)
+    {
+        return text ? quantity::ParseCount(*text) : OperationCost::DEFAULT_BITS;
+    }
+    if (kind == CostKind::FIXED && (!text || quantity::ParseNumber(*text)))
+    {
+        return std::nullopt;
+    }
+    const auto bytes = text ? quantity::ParseSize(*text) : OperationCost::DEFAULT_BYTES;
+    return bytes ? std::make_optional(8 * *bytes) : std::nullopt;
+}
+
+/// @return whether the name of a given cost has, in brackets, the size of @p operation.
+bool
+HasSizeOfOperation(const std::string& name, const std::string& operation)
+{
+    const auto [base, text] = SplitOperationName(name);
+    if (!text || base != SplitOperationName(operation).first)
+    {
+        return false;
+    }
+    const auto bits = ReadOperationBits(name);
+    return name == operation || (bits && bits == ReadOperationBits(operation));
+}
+
 [[noreturn]] void
 RefuseOperation(const std::string& name, const CryptoProfile& profile, const GivenCosts& given)
 {
@@ -116,20 +164,13 @@ OperationCost::OperationCost(const std::string& name,
                              std::shared_ptr<const CryptoProfile> profile,
                              const GivenCosts& given)
 {
-    const std::string base = SplitOperationName(name).first;
-    for (const auto& key : {name, base})
+    if (const auto found = FindGivenCost(name, given); !found.empty())
     {
-        if (const auto found = given.find(key); found != given.end())
-        {
-            m_given = found->second;
-            return;
-        }
+        m_given = given.at(found);
+        return;
     }
-    const auto* entry = std::find_if(CRYPTO_OPERATIONS.begin(),
-                                     CRYPTO_OPERATIONS.end(),
-                                     [&base](const auto& known) { return known.name == base; });
-    if (entry == CRYPTO_OPERATIONS.end() || !CanBeNamed(entry->operation) ||
-        !profile->Has(entry->operation))
+    const auto* entry = FindOperationEntry(SplitOperationName(name).first);
+    if (!entry || !profile->Has(entry->operation))
     {
         RefuseOperation(name, *profile, given);
     }
@@ -148,6 +189,71 @@ CostOrigin
 OperationCost::GetOrigin() const
 {
     return m_profile ? m_profile->GetOrigin(m_operation, m_size) : CostOrigin::GIVEN;
+}
+
+std::string
+FindGivenCost(const std::string& operation, const GivenCosts& given)
+{
+    const auto [base, size] = SplitOperationName(operation);
+    if (size && given.count(operation) > 0)
+    {
+        return operation;
+    }
+    for (const auto& [name, time] : given)
+    {
+        if (HasSizeOfOperation(name, operation))
+        {
+            return name;
+        }
+    }
+    return given.count(base) > 0 ? base : "";
+}
+
+GivenCosts
+OverrideGivenCosts(GivenCosts general, const GivenCosts& own)
+{
+    GivenCosts costs = own;
+    for (const auto& [operation, time] : own)
+    {
+        for (auto entry = general.begin(); entry != general.end();)
+        {
+            const bool isReplaced = HasSizeOfOperation(entry->first, operation);
+            entry = isReplaced ? general.erase(entry) : std::next(entry);
+        }
+    }
+    costs.merge(general);
+    return costs;
+}
+
+std::string
+SuggestOperation(const std::string& unused, const std::vector<std::string>& computed)
+{
+    const auto [base, size] = SplitOperationName(unused);
+    std::vector<std::string> bases;
+    for (const auto& operation : computed)
+    {
+        const auto other = SplitOperationName(operation).first;
+        if (operation != unused && !IsAmong(other, bases))
+        {
+            bases.push_back(other);
+        }
+    }
+    auto meant = IsAmong(base, bases) ? base : FindOtherSpelling(base, bases);
+    if (meant.empty() && !FindOperationEntry(base)) // which is no misspelling
+    {
+        meant = FindSimilarName(base, bases);
+    }
+    const auto withSize = size ? meant + "(" + *size + ")" : meant;
+    std::string found;
+    for (const auto& operation : computed)
+    {
+        if (operation != unused && SplitOperationName(operation).first == meant &&
+            (found.empty() || HasSizeOfOperation(withSize, operation)))
+        {
+            found = operation;
+        }
+    }
+    return found;
 }
 
 const char*

@@ -14,6 +14,7 @@
 #include <memory>
 #include <stdexcept>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -42,8 +43,7 @@ class UnknownOperation : public std::invalid_argument
  *     host->Submit(hash.Draw(random->GetValue()), done);
  *
  * A name is one of the user's or of the profile. In brackets, the size of the data or the key size
- * in bits can follow. A given cost overrides the profile's, and holds for every size that has no
- * given cost of its own.
+ * in bits can follow. A given cost overrides the profile's: see FindGivenCost.
  */
 class OperationCost
 {
@@ -69,6 +69,27 @@ class OperationCost
     uint64_t m_size{0}; //!< as CryptoProfile::GetCost takes it
     Time m_given;
 };
+
+/**
+ * @ingroup iot-ledger
+ * @brief Finds the given cost that OperationCost charges for an operation. It never throws.
+ *
+ * Equal sizes are one operation: `sha-256(1KB)` and `sha-256(1024B)`, or `modexp` and
+ * `modexp(2048)`. An entry with the operation's size comes first. Of several, it is the one that is
+ * spelled like the operation, or else the first. An entry without a size covers the other sizes.
+ *
+ * @return the name of the entry; empty if there is none
+ */
+std::string FindGivenCost(const std::string& operation, const GivenCosts& given);
+
+/// @return @p general with the entries of @p own, each of which replaces those of its size, however
+/// they spell it. @ingroup iot-ledger
+GivenCosts OverrideGivenCosts(GivenCosts general, const GivenCosts& own);
+
+/// @return the one of the @p computed operations that the name of an @p unused cost may stand for:
+/// with another size, in another spelling, shortened or mistyped; empty if there is none.
+/// @ingroup iot-ledger
+std::string SuggestOperation(const std::string& unused, const std::vector<std::string>& computed);
 
 /// @return the origin in lower case, as tables have it. @ingroup iot-ledger
 const char* GetOriginName(CostOrigin origin);

@@ -97,13 +97,13 @@ IsPartOfName(const std::string& part, const std::string& name)
     return false;
 }
 
-/// @return the hint of an error for an unknown name: the known one that it misspells, or the only
-/// one that it contains or is part of. Otherwise, the hint lists all of @p names.
+/// @return the one of @p names that @p name misspells, or the only one that it contains or is part
+/// of; empty if there is none.
 inline std::string
-SuggestName(const std::string& name, const std::vector<std::string>& names)
+FindSimilarName(const std::string& name, const std::vector<std::string>& names)
 {
     constexpr std::size_t SHORTEST_WORD = 4; // shorter ones are in other words by chance
-    auto meant = FindMisspeltName(name, names);
+    const auto meant = FindMisspeltName(name, names);
     std::vector<std::string> alike;
     for (const auto& known : names)
     {
@@ -113,10 +113,14 @@ SuggestName(const std::string& name, const std::vector<std::string>& names)
             alike.push_back(known);
         }
     }
-    if (meant.empty() && alike.size() == 1)
-    {
-        meant = alike.front();
-    }
+    return meant.empty() && alike.size() == 1 ? alike.front() : meant;
+}
+
+/// @return the hint of an error for an unknown name: a similar one, or else all of @p names.
+inline std::string
+SuggestName(const std::string& name, const std::vector<std::string>& names)
+{
+    const auto meant = FindSimilarName(name, names);
     return !meant.empty()  ? "did you mean '" + meant + "'?"
            : names.empty() ? ""
                            : "known here: " + ListNames(names);

@@ -75,6 +75,94 @@ TEST(OperationCost, GivenTimeIsConstantAndHoldsForEverySizeWithoutItsOwn)
     EXPECT_EQ(FindOperationCost("sha-256(1KB)", "esp32", given).Draw(0.5), MilliSeconds(3));
 }
 
+TEST(OperationCost, EqualSizesAreOneOperation)
+{
+    const std::pair<const char*, const char*> cases[]{{"modexp(2048)", "modexp"},
+                                                      {"sha-256(64B)", "sha-256"},
+                                                      {"sha-256(1024B)", "sha-256(1KB)"},
+                                                      {"sha-256(1024)", "sha-256(1 KB)"},
+                                                      {"puf(1KB)", "puf(1024B)"}};
+    for (const auto& [one, other] : cases)
+    {
+        EXPECT_EQ(FindGivenCost(one, {{other, Time(1)}}), other);
+        EXPECT_EQ(FindOperationCost(other, "esp32", {{one, Time(1)}}).Draw(0.5), Time(1)) << one;
+    }
+}
+
+TEST(OperationCost, GivenTimeWithASizeHoldsForNoOtherSize)
+{
+    const GivenCosts given{{"modexp(1024)", Time(1)}, {"puf(64B)", Time(1)}, {"Th(a)", Time(1)}};
+
+    for (const char* name : {"modexp", "modexp(x)", "puf", "puf(64)", "Th(b)", "sha-256(64B)", ""})
+    {
+        EXPECT_EQ(FindGivenCost(name, given), "") << name;
+    }
+}
+
+TEST(OperationCost, BareNameCoversTheSizesThatHaveNoEntry)
+{
+    const GivenCosts given{{"modexp", Time(1)}, {"modexp(2048)", Time(2)}};
+
+    EXPECT_EQ(FindGivenCost("modexp", given), "modexp(2048)");
+    EXPECT_EQ(FindGivenCost("modexp(2048)", given), "modexp(2048)");
+    EXPECT_EQ(FindGivenCost("modexp(1024)", given), "modexp");
+}
+
+TEST(OperationCost, OfTwoEntriesWithOneSizeTheSameSpellingIsCharged)
+{
+    const GivenCosts given{{"sha-256(1024B)", Time(1)}, {"sha-256(1KB)", Time(2)}};
+
+    EXPECT_EQ(FindGivenCost("sha-256(1KB)", given), "sha-256(1KB)");
+    EXPECT_EQ(FindGivenCost("sha-256(1024B)", given), "sha-256(1024B)");
+}
+
+TEST(OperationCost, OwnCostReplacesTheGeneralOneOfItsSize)
+{
+    const GivenCosts general{{"sha-256", Time(1)},
+                             {"sha-256(1KB)", Time(1)},
+                             {"modexp(1024)", Time(1)},
+                             {"modexp(2048)", Time(1)},
+                             {"puf", Time(1)}};
+    const GivenCosts own{{"sha-256(64B)", Time(2)},
+                         {"sha-256(1024B)", Time(2)},
+                         {"modexp", Time(2)},
+                         {"puf", Time(2)}};
+
+    const auto costs = OverrideGivenCosts(general, own);
+
+    for (const char* name : {"sha-256", "sha-256(1KB)", "modexp", "modexp(2048)", "puf"})
+    {
+        EXPECT_EQ(costs.at(FindGivenCost(name, costs)), Time(2)) << name;
+    }
+    for (const char* name : {"sha-256(2KB)", "modexp(1024)"})
+    {
+        EXPECT_EQ(costs.at(FindGivenCost(name, costs)), Time(1)) << name;
+    }
+}
+
+TEST(OperationCost, SuggestionIsTheComputedOperationThatMayBeMeant)
+{
+    const std::vector<std::string> computed{"ec-p256-add",
+                                            "ec-p256-multiply",
+                                            "modexp(3072)",
+                                            "rsa-oaep-decrypt",
+                                            "sha-256(1KB)",
+                                            "sha-256(2KB)"};
+    const std::pair<const char*, const char*> cases[]{{"ec-p256-mult", "ec-p256-multiply"},
+                                                      {"EC_P256_ADD", "ec-p256-add"},
+                                                      {"modxep", "modexp(3072)"},
+                                                      {"modexp(1024)", "modexp(3072)"},
+                                                      {"SHA256(2048B)", "sha-256(2KB)"},
+                                                      {"rsa-oaep-encrypt", ""},
+                                                      {"ec-p256-add", ""},
+                                                      {"pairing", ""}};
+    for (const auto& [unused, meant] : cases)
+    {
+        EXPECT_EQ(SuggestOperation(unused, computed), meant) << unused;
+    }
+    EXPECT_EQ(SuggestOperation("puf", {}), "");
+}
+
 TEST(OperationCost, OriginIsThatOfTheRow)
 {
     EXPECT_EQ(FindOperationCost("sha-256", "x86-server").GetOrigin(), CostOrigin::MEASURED);
