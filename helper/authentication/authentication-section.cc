@@ -77,7 +77,7 @@ ReadSchemes(ScenarioPoint& point, AuthenticationSettings& settings)
                                     "a name other than tls, of up to 60 bytes",
                                     name);
             }
-            settings.schemes.emplace(scheme.key, ReadScheme(scheme, ListKeys(settings.parties)));
+            settings.schemes.emplace(name, ReadScheme(point, scheme, ListKeys(settings.parties)));
         };
         areRead = point.Attempt({}, read) && areRead;
     }
@@ -286,7 +286,8 @@ class AuthenticationSection : public Section
     void Check(ScenarioPoint& point) const override
     {
         point.Attempt({}, [&] { CheckTransport(point); });
-        point.Attempt({}, [&] { CheckSchemeCosts(point); });
+        point.Attempt({"hosts", "crypto.profile", "crypto.operations"},
+                      [&] { CheckSchemeCosts(point); });
         AddAuthenticationWork(point);
         const auto& settings = point.Get<AuthenticationSettings>();
         if (point.FindWritten("network.transport") && point.GetText("network.transport") == "tls" &&

@@ -49,7 +49,8 @@ struct AuthenticationSettings
 std::string NameStep(const std::string& scheme, std::size_t step, const std::string& field = "");
 
 /// Reads an entry of `authentication.schemes`. Internal. @throws ScenarioError
-AuthenticationScheme ReadScheme(const ScenarioEntry& scheme,
+AuthenticationScheme ReadScheme(const ScenarioPoint& point,
+                                const ScenarioEntry& scheme,
                                 const std::vector<std::string>& parties);
 
 /// Refuses an operation of a scheme for which a node of its party has no cost, and warns of given

@@ -16,6 +16,7 @@
 #include "ns3/network-description.h"
 #include "ns3/process.h"
 #include "ns3/random-variable-stream.h"
+#include "ns3/run-statistics.h"
 #include "ns3/scenario-point.h"
 #include "ns3/sending-period.h"
 #include "ns3/simulation.h"
@@ -134,6 +135,15 @@ DevicePart::Halt()
                                  "never-started",
                                  "no program of the group " + group + " has started");
         }
+    }
+}
+
+void
+DevicePart::Describe(RunStatistics& statistics) const
+{
+    for (const auto& [users, costs] : m_costs)
+    {
+        costs.AddWarnings(statistics.diagnostics);
     }
 }
 

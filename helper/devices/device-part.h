@@ -59,6 +59,7 @@ class DevicePart : public SimulationPart
     std::string GetAwaited() const override;
     void Visit(const Visitor& visitor) const override;
     void Halt() override;
+    void Describe(RunStatistics& statistics) const override;
     void Write(const std::string& folder) const override;
     void Dispose() override;
 

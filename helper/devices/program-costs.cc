@@ -7,8 +7,10 @@
 #include "program-costs.h"
 
 #include "ns3/devices-rows.h"
+#include "ns3/operation-name.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -70,6 +72,21 @@ ProgramCosts::AddRows(CsvTable& computations, uint64_t run) const
         row.count = total.count;
         row.mean = Seconds(total.seconds / static_cast<double>(total.count));
         AddRow(computations, row);
+    }
+}
+
+void
+ProgramCosts::AddWarnings(std::vector<Diagnostic>& warnings) const
+{
+    std::set<std::string> warned; // a program may compute a length, and so name very many
+    for (const auto& [name, total] : m_totals)
+    {
+        const auto warning = FindAssumedUnit(name, {}, "devices." + m_group);
+        if (warning && warned.insert(OperationName(name).base).second &&
+            std::find(warnings.begin(), warnings.end(), *warning) == warnings.end())
+        {
+            warnings.push_back(*warning);
+        }
     }
 }
 

@@ -15,6 +15,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -40,6 +41,9 @@ class ProgramCosts
     Time Charge(const DeviceNode::Counts& operations, Time time);
 
     void AddRows(CsvTable& computations, uint64_t run) const;
+
+    /// Warns once of each operation whose data length a program has named without a unit.
+    void AddWarnings(std::vector<Diagnostic>& warnings) const;
 
   private:
     struct Total

@@ -8,8 +8,10 @@
 
 #include "ns3/disk.h"
 #include "ns3/error-recovery.h"
+#include "ns3/operation-name.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-notation.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-quantity.h"
 
@@ -25,7 +27,7 @@ namespace iotledger
 namespace
 {
 
-/// @return the times of a map of operations. @throws ScenarioError
+/// @return the times of a map of operations, each of which is read in a step of its own.
 GivenCosts
 ReadGivenCosts(const ScenarioFields& fields, const std::string& field)
 {
@@ -35,16 +37,24 @@ ReadGivenCosts(const ScenarioFields& fields, const std::string& field)
     {
         return costs;
     }
-    for (const auto& [name, location, value] : map->entries)
+    for (const auto& entry : map->entries)
     {
-        const auto time = quantity::ParseTime(value.text);
-        if (!value.IsScalar() || !time || time->IsStrictlyNegative() || *time > Hours(1))
+        const auto key = JoinKey(fields.GetName(field), entry.key);
+        fields.Attempt({}, [&] {
+            const auto time = quantity::ParseTime(entry.value.text);
+            if (!entry.value.IsScalar() || !time || *time > Hours(1))
+            {
+                RefuseValue(entry.value,
+                            key,
+                            "a time of up to 1h, such as 0.12ms",
+                            time ? "" : ExplainNotation(entry.value.text, quantity::ParseTime));
+            }
+            costs[entry.key] = *time;
+        });
+        if (const auto warning = FindAssumedUnit(entry.key, entry.location, key))
         {
-            RefuseValue(value,
-                        JoinKey(fields.GetName(field), name),
-                        "a time of up to 1h, such as 0.12ms");
+            fields.Warn(*warning);
         }
-        costs[name] = *time;
     }
     return costs;
 }
@@ -100,8 +110,7 @@ ReadHost(ScenarioFields& fields, const ScenarioFields& scenario, const ScenarioP
     fields.Take("background.memory", &ScenarioFields::GetSize, host.background.memory);
     fields.Take("background.sending", &ScenarioFields::GetRate, host.background.sending);
     fields.Take("background.writing", &ScenarioFields::GetRate, host.background.writing);
-    const auto general = ReadGivenCosts(scenario, "crypto.operations");
-    host.operations = OverrideGivenCosts(general, ReadGivenCosts(fields, "operations"));
+    host.operations = ReadGivenCosts(fields, "operations");
     return host;
 }
 
@@ -192,8 +201,10 @@ std::vector<HostPlacement>
 ReadHosts(const ScenarioFields& scenario, const ScenarioParts& parts)
 {
     std::vector<HostPlacement> hosts;
+    const auto costs = ReadGivenCosts(scenario, "crypto.operations");
     scenario.AttemptEach("hosts", [&](ScenarioFields& entry) {
-        hosts.push_back(ReadHost(entry, scenario, parts));
+        auto& host = hosts.emplace_back(ReadHost(entry, scenario, parts));
+        host.operations = OverrideGivenCosts(costs, host.operations);
     });
     if (hosts.empty() && scenario.IsDoubted("hosts"))
     {

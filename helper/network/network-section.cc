@@ -14,6 +14,7 @@
 #include "ns3/link-profile.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/profile-warnings.h"
+#include "ns3/scenario-notation.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -143,7 +144,10 @@ ExpandDelays(ScenarioValue& written)
     }
     if (!quantity::ParseTime(delay.text))
     {
-        RefuseValue(delay, DELAYS, DescribeForm(ScenarioForm::TIME) + ", or a symmetric matrix");
+        RefuseValue(delay,
+                    DELAYS,
+                    DescribeForm(ScenarioForm::TIME) + ", or a symmetric matrix",
+                    ExplainNotation(delay.text, quantity::ParseTime));
     }
     constexpr std::size_t MOST_SITES = 300; // each point of a sweep copies the matrix
     const auto sites = GetField(written, "network.topology.sites").items.size();
@@ -359,7 +363,10 @@ ReadDelays(ScenarioFields& scenario)
             const auto time = quantity::ParseTime(item.text);
             if (!time)
             {
-                RefuseValue(item, DELAYS, DescribeForm(ScenarioForm::TIME));
+                RefuseValue(item,
+                            DELAYS,
+                            DescribeForm(ScenarioForm::TIME),
+                            ExplainNotation(item.text, quantity::ParseTime));
             }
             const auto back =
                 times.size() + 1 < matrix.size() ? matrix[times.size()][matrix.size() - 1] : *time;

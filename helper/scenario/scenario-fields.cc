@@ -10,6 +10,7 @@
 #include "ns3/ineffective-keys.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-key.h"
+#include "ns3/scenario-notation.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/unknown-key.h"
@@ -23,28 +24,16 @@ namespace iotledger
 namespace
 {
 
-/// @return what a value with a comma would be without it, as a hint; empty if it would be none.
-std::string
-ExplainComma(const ScenarioKey& key, const std::string& text)
-{
-    std::string decimal = text;
-    std::string whole = text;
-    std::replace(decimal.begin(), decimal.end(), ',', '.');
-    whole.erase(std::remove(whole.begin(), whole.end(), ','), whole.end());
-    for (const auto& plain : {decimal, whole})
-    {
-        if (plain != text && key.Canonicalize(plain))
-        {
-            return "without a comma: " + plain;
-        }
-    }
-    return "";
-}
-
-/// @return the choice of which a value is another spelling, as a hint; empty if there is none.
+/// @return the value of which a text is another spelling, as a hint; empty if there is none.
 std::string
 ExplainSpelling(const ScenarioKey& key, const std::string& text)
 {
+    if (key.GetChoices().empty())
+    {
+        return ExplainNotation(text, [&key](const std::string& plain) {
+            return key.Canonicalize(plain).has_value();
+        });
+    }
     const auto meant = FindOtherSpelling(text, key.GetChoices());
     return meant.empty() ? "" : "did you mean '" + meant + "'?";
 }
@@ -72,9 +61,12 @@ QuoteValue(const ScenarioValue& value)
 }
 
 void
-RefuseValue(const ScenarioValue& value, const std::string& name, const std::string& expected)
+RefuseValue(const ScenarioValue& value,
+            const std::string& name,
+            const std::string& expected,
+            const std::string& hint)
 {
-    throw ScenarioError(value.location, name, expected, QuoteValue(value));
+    throw ScenarioError(value.location, name, expected, QuoteValue(value), hint);
 }
 
 ScenarioValue
@@ -107,12 +99,10 @@ ReadScalar(const ScenarioKey& key, const ScenarioValue& value, const std::string
     const auto text = value.IsScalar() ? key.Canonicalize(value.text) : std::nullopt;
     if (!text)
     {
-        throw ScenarioError(value.location,
-                            name,
-                            key.GetExpected(),
-                            QuoteValue(value),
-                            !value.items.empty() ? SuggestSweep(name, value) :
-                            key.GetChoices().empty() ? ExplainComma(key, value.text) : ExplainSpelling(key, value.text));
+        RefuseValue(value,
+                    name,
+                    key.GetExpected(),
+                    value.items.empty() ? ExplainSpelling(key, value.text) : SuggestSweep(name, value));
     }
     return *text;
 }
@@ -424,6 +414,12 @@ ScenarioFields::Warn(DiagnosticCode code,
         warning.value = value->text;
     }
     m_warnings->Warn(std::move(warning));
+}
+
+void
+ScenarioFields::Warn(const Diagnostic& warning) const
+{
+    m_warnings->Warn(warning);
 }
 
 void

@@ -36,7 +36,8 @@ std::string QuoteValue(const ScenarioValue& value);
 /// Refuses a value. @param name its dotted key @throws ScenarioError always
 [[noreturn]] void RefuseValue(const ScenarioValue& value,
                               const std::string& name,
-                              const std::string& expected);
+                              const std::string& expected,
+                              const std::string& hint = "");
 
 /// @return a field of a map as it was written; if it is missing, NOTHING at the place of the map.
 ScenarioValue GetField(const ScenarioValue& map, const std::string& field);
@@ -146,6 +147,8 @@ class ScenarioFields
               const std::string& field,
               const std::string& reason,
               const std::string& hint = "") const;
+
+    void Warn(const Diagnostic& warning) const; //!< of a place that is no field
 
     /// Warns that a field has no effect.
     void Warn(const std::string& field, const std::string& reason) const;

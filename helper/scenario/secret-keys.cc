@@ -196,6 +196,10 @@ HideValue(Diagnostic& error)
     {
         error.isSecret = true;
         error.value.reset();
+        if (error.hint.rfind("write ", 0) == 0) // another spelling of the value
+        {
+            error.hint.clear();
+        }
     }
 }
 

@@ -32,6 +32,7 @@ GetMostDoubts(DiagnosticCode code)
     case DiagnosticCode::LOWER_QOS:
     case DiagnosticCode::SHORT_RUN:
         return 1;
+    case DiagnosticCode::ASSUMED_UNIT:
     case DiagnosticCode::EXPIRED_TICKETS:
     case DiagnosticCode::IDLE_FAULT:
     case DiagnosticCode::NO_FAULT_TOLERANCE:

@@ -13,6 +13,7 @@
 #include "ns3/rate-control-reader.h"
 #include "ns3/rate-recording.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-notation.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
@@ -73,7 +74,10 @@ ReadDuration(const ScenarioValue& value, const std::string& name)
         seconds && *seconds < LONGEST ? Seconds(*seconds) : quantity::ParseTime(value.text);
     if (!duration || !duration->IsStrictlyPositive())
     {
-        RefuseValue(value, name, "a duration above 0, in seconds or with a unit");
+        RefuseValue(value,
+                    name,
+                    "a duration above 0, in seconds or with a unit",
+                    duration ? "" : ExplainNotation(value.text, quantity::ParseTime));
     }
     return *duration;
 }

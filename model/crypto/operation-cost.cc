@@ -8,7 +8,8 @@
 
 #include "ns3/name-list.h"
 #include "ns3/near-names.h"
-#include "ns3/scenario-quantity.h"
+#include "ns3/operation-name.h"
+#include "ns3/scenario-notation.h"
 
 #include <algorithm>
 #include <optional>
@@ -23,87 +24,38 @@ namespace iotledger
 namespace
 {
 
-/// @return whether a protocol can name an operation. Those of sockets are the transport's.
-bool
-CanBeNamed(CryptoOperation operation)
-{
-    return operation != CryptoOperation::SOCKET_READ && operation != CryptoOperation::SOCKET_WRITE;
-}
-
-/// @return a name without its brackets, and what these hold.
-std::pair<std::string, std::optional<std::string>>
-SplitOperationName(const std::string& name)
-{
-    const auto open = name.find('(');
-    if (open == std::string::npos || name.back() != ')')
-    {
-        return {name, std::nullopt};
-    }
-    return {name.substr(0, open), name.substr(open + 1, name.size() - open - 2)};
-}
-
-/// @return the operation of the profiles that has this name; null for a name of the user's own.
-const CryptoOperationEntry*
-FindOperationEntry(const std::string& base)
-{
-    for (const auto& entry : CRYPTO_OPERATIONS)
-    {
-        if (entry.name == base && CanBeNamed(entry.operation))
-        {
-            return &entry;
-        }
-    }
-    return nullptr;
-}
-
-/// @return [bit] the size in a name's brackets, or else the operation's default size. There is none
-/// if it cannot be read, nor for a bare number after a name of the user's own, whose unit is
-/// unknown.
-std::optional<uint64_t>
-ReadOperationBits(const std::string& name)
-{
-    const auto [base, text] = SplitOperationName(name);
-    const auto* entry = FindOperationEntry(base);
-    const auto kind = entry ? entry->kind : CostKind::FIXED;
-    if (kind == CostKind::BY_KEY_SIZE)
-    {
-        return text ? quantity::ParseCount(*text) : OperationCost::DEFAULT_BITS;
-    }
-    if (kind == CostKind::FIXED && (!text || quantity::ParseNumber(*text)))
-    {
-        return std::nullopt;
-    }
-    const auto bytes = text ? quantity::ParseSize(*text) : OperationCost::DEFAULT_BYTES;
-    return bytes ? std::make_optional(8 * *bytes) : std::nullopt;
-}
-
 /// @return whether the name of a given cost has, in brackets, the size of @p operation.
 bool
 HasSizeOfOperation(const std::string& name, const std::string& operation)
 {
-    const auto [base, text] = SplitOperationName(name);
-    if (!text || base != SplitOperationName(operation).first)
-    {
-        return false;
-    }
-    const auto bits = ReadOperationBits(name);
-    return name == operation || (bits && bits == ReadOperationBits(operation));
+    const OperationName given(name);
+    const OperationName computed(operation);
+    return given.size && given.base == computed.base &&
+           (name == operation || (given.GetBits() && given.GetBits() == computed.GetBits()));
 }
 
 [[noreturn]] void
 RefuseOperation(const std::string& name, const CryptoProfile& profile, const GivenCosts& given)
 {
     auto known = ListKeys(given);
-    for (const auto& entry : CRYPTO_OPERATIONS)
+    for (const auto& candidate : ListOperationNames())
     {
-        const std::string candidate(entry.name);
-        if (CanBeNamed(entry.operation) && profile.Has(entry.operation) &&
-            given.count(candidate) == 0)
+        if (profile.Has(OperationName(candidate).entry->operation) && given.count(candidate) == 0)
         {
             known.push_back(candidate);
         }
     }
-    const auto meant = FindOtherSpelling(SplitOperationName(name).first, known);
+    const auto terms = ReadOperationSum(name, known);
+    const auto isKnown = [&known](const CountedOperation& term) {
+        return IsAmong(term.name, known) || IsAmong(OperationName(term.name).base, known);
+    };
+    if (std::any_of(terms.begin(), terms.end(), isKnown))
+    {
+        throw UnknownOperation(name,
+                               "the name of one operation",
+                               "write " + WriteOperationCounts(terms, "\""));
+    }
+    const auto meant = FindOtherSpelling(OperationName(name).base, known);
     throw UnknownOperation(
         name,
         "an operation with a given cost, or one of the profile " + profile.GetName(),
@@ -112,40 +64,38 @@ RefuseOperation(const std::string& name, const CryptoProfile& profile, const Giv
 
 /// @return the size as CryptoProfile::GetCost takes it. @throws UnknownOperation
 uint64_t
-ReadOperationSize(const std::string& name,
-                  const CryptoOperationEntry& entry,
-                  const CryptoProfile& profile)
+ReadOperationSize(const std::string& name, const CryptoProfile& profile)
 {
-    const auto [base, text] = SplitOperationName(name);
-    if (entry.kind == CostKind::FIXED)
+    const OperationName parts(name);
+    if (parts.entry->kind == CostKind::FIXED)
     {
-        if (text)
+        if (parts.size)
         {
-            throw UnknownOperation(name, base + " without a size", "");
+            throw UnknownOperation(name, parts.base + " without a size", "");
         }
         return 0;
     }
-    if (entry.kind == CostKind::BY_BYTES)
+    constexpr uint64_t LONGEST_DATA = 8ULL << 30; // [bit]
+    const bool isKey = parts.entry->kind == CostKind::BY_KEY_SIZE;
+    using Range = std::pair<uint64_t, uint64_t>;
+    const auto range =
+        isKey ? Range(profile.GetKeySizes(parts.entry->operation)) : Range(0, LONGEST_DATA);
+    const auto isInRange = [&range](const OperationName& sized) {
+        const auto bits = sized.GetBits();
+        return bits && *bits >= range.first && *bits <= range.second;
+    };
+    if (isInRange(parts))
     {
-        constexpr uint64_t LARGEST = 1 << 30; // [B]
-        const auto bytes = text ? quantity::ParseSize(*text) : OperationCost::DEFAULT_BYTES;
-        if (!bytes || *bytes > LARGEST)
-        {
-            throw UnknownOperation(name, "a size of up to 1GB, as in " + base + "(100B)", "");
-        }
-        return *bytes;
+        return isKey ? *parts.GetBits() : (*parts.GetBits() + 7) / 8;
     }
-    const auto bits = text ? quantity::ParseCount(*text) : OperationCost::DEFAULT_BITS;
-    const auto [smallest, largest] = profile.GetKeySizes(entry.operation);
-    if (!bits || *bits < smallest || *bits > largest)
-    {
-        throw UnknownOperation(name,
-                               "a key size from " + std::to_string(smallest) + " to " +
-                                   std::to_string(largest) + ", as in " + base + "(" +
-                                   std::to_string(largest) + ")",
-                               "");
-    }
-    return *bits;
+    const auto largest = std::to_string(range.second);
+    throw UnknownOperation(name,
+                           isKey ? "a key size from " + std::to_string(range.first) + " to " +
+                                       largest + ", as in " + parts.base + "(" + largest + ")"
+                                 : "a size of up to 1GB, as in " + parts.base + "(100B)",
+                           ExplainNotation(parts.size.value_or(""), [&](const std::string& size) {
+                               return isInRange(OperationName(parts.base + "(" + size + ")"));
+                           }));
 }
 
 } // namespace
@@ -169,13 +119,13 @@ OperationCost::OperationCost(const std::string& name,
         m_given = given.at(found);
         return;
     }
-    const auto* entry = FindOperationEntry(SplitOperationName(name).first);
+    const auto* entry = OperationName(name).entry;
     if (!entry || !profile->Has(entry->operation))
     {
         RefuseOperation(name, *profile, given);
     }
     m_operation = entry->operation;
-    m_size = ReadOperationSize(name, *entry, *profile);
+    m_size = ReadOperationSize(name, *profile);
     m_profile = std::move(profile);
 }
 
@@ -194,8 +144,8 @@ OperationCost::GetOrigin() const
 std::string
 FindGivenCost(const std::string& operation, const GivenCosts& given)
 {
-    const auto [base, size] = SplitOperationName(operation);
-    if (size && given.count(operation) > 0)
+    const OperationName parts(operation);
+    if (parts.size && given.count(operation) > 0)
     {
         return operation;
     }
@@ -206,7 +156,7 @@ FindGivenCost(const std::string& operation, const GivenCosts& given)
             return name;
         }
     }
-    return given.count(base) > 0 ? base : "";
+    return given.count(parts.base) > 0 ? parts.base : "";
 }
 
 GivenCosts
@@ -228,18 +178,18 @@ OverrideGivenCosts(GivenCosts general, const GivenCosts& own)
 std::string
 SuggestOperation(const std::string& unused, const std::vector<std::string>& computed)
 {
-    const auto [base, size] = SplitOperationName(unused);
+    const auto [base, size, entry] = OperationName(unused);
     std::vector<std::string> bases;
     for (const auto& operation : computed)
     {
-        const auto other = SplitOperationName(operation).first;
+        const auto other = OperationName(operation).base;
         if (operation != unused && !IsAmong(other, bases))
         {
             bases.push_back(other);
         }
     }
     auto meant = IsAmong(base, bases) ? base : FindOtherSpelling(base, bases);
-    if (meant.empty() && !FindOperationEntry(base)) // which is no misspelling
+    if (meant.empty() && !entry) // the name of a profile's operation is no misspelling
     {
         meant = FindSimilarName(base, bases);
     }
@@ -247,7 +197,7 @@ SuggestOperation(const std::string& unused, const std::vector<std::string>& comp
     std::string found;
     for (const auto& operation : computed)
     {
-        if (operation != unused && SplitOperationName(operation).first == meant &&
+        if (operation != unused && OperationName(operation).base == meant &&
             (found.empty() || HasSizeOfOperation(withSize, operation)))
         {
             found = operation;

@@ -42,8 +42,9 @@ class UnknownOperation : public std::invalid_argument
  *     const OperationCost hash("sha-256(1KB)", profile, {{"puf", MicroSeconds(120)}});
  *     host->Submit(hash.Draw(random->GetValue()), done);
  *
- * A name is one of the user's or of the profile. In brackets, the size of the data or the key size
- * in bits can follow. A given cost overrides the profile's: see FindGivenCost.
+ * A name is one of the user's or of the profile. In brackets, the length of the data or the key
+ * size can follow. Without a unit, a length is in bytes and a key size in bits. A given cost
+ * overrides the profile's: see FindGivenCost.
  */
 class OperationCost
 {

@@ -80,10 +80,10 @@ TEST(Quantity, HasItsValueInTheBaseUnit)
     }
 }
 
-TEST(Quantity, AKeyTakesOnlyThePlainSpelling)
+TEST(Quantity, AKeyTakesNoSignNorAnUnclearUnit)
 {
     EXPECT_EQ(quantity::ParseTime("1.5 ms"), std::optional(MicroSeconds(1500)));
-    for (const char* text : {"5 seconds", "1e3s", "+5s", "-5s", "5  s", "5S", "5", ".5s"})
+    for (const char* text : {"5 months", "1e30s", "+5s", "-5s", "5S", "5", ".s"})
     {
         EXPECT_FALSE(quantity::ParseTime(text)) << text;
     }

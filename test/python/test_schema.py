@@ -95,7 +95,7 @@ def test_it_accepts_the_short_forms_that_the_simulator_accepts(text):
         "traffic: { publishers: [{ count: 0 }] }",
         "traffic: { publishers: { qos: 3 } }",
         "traffic: { duration: 60 }",
-        "traffic: { duration: 5 minutes }",
+        "traffic: { duration: 5 moments }",
         "traffic: { publishers: { payload: 1Kb } }",
         "traffic: { publishers: { arrivals: random } }",
         SENSOR + "network: { transport: udp }",

@@ -87,7 +87,7 @@ MISTAKES = [
     ("operation: ReadAsset", "operation: Read"),
     ("type: fixed-load", "type: fixed-lod"),
     ("interval: 60s", "interval: 60"),
-    ("duration: 2min", "duration: 2 mins"),
+    ("duration: 2min", "duration: 2 mns"),
     ("count: 20", "number: 20"),
     ("plant:sensor", "plant:senser"),
     ("type: link-down", "type: netsplit"),

@@ -22,7 +22,13 @@ from .key_examples import Row, bounds_of, describe_traits, example_of
 Schema = dict[str, Any]
 
 SCALAR = ["string", "number", "boolean"]  # the simulator reads any of them as text
-DECIMAL = "[0-9]+(\\.[0-9]+)?[ \u00a0\u202f]?"  # these follow model/core/text/scenario-quantity.cc
+# These follow model/core/text/scenario-quantity.cc, but know only the usual cases of its words.
+DECIMAL = "([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]+)?\\s*"
+SIZE_UNITS = "[kKMG]?B|[KMG]iB|([kKMG]|[Kk]ilo|[Mm]ega|[Gg]iga)?[Bb](yte|it)s?|[Oo]ctets?"
+TIME_UNITS = (
+    "[nu\u00b5\u03bcm]?s|h|d|([nu\u00b5\u03bcm]|[Nn]ano|[Mm]icro|[Mm]illi)?[Ss]ec(ond)?s?"
+    "|([Mm]in(ute)?|[Hh](ou)?r|[Dd]ay|[Ww]eek)s?"
+)
 FORMS: dict[str, Schema] = {
     "text": {"type": SCALAR},
     "flag": {"type": "boolean"},
@@ -31,15 +37,18 @@ FORMS: dict[str, Schema] = {
         "type": ["number", "string"],
         "pattern": "^(-?[0-9.]+([eE][-+]?[0-9]+)?|[0-9.]+ ?%)$",
     },
-    "size": {"type": ["string", "number"], "minimum": 0, "pattern": f"^{DECIMAL}([kKMG]?B)?$"},
+    "size": {"type": ["string", "number"], "minimum": 0, "pattern": f"^{DECIMAL}({SIZE_UNITS})?$"},
     "time": {
         "type": ["string", "integer"],
         "minimum": 0,
         "maximum": 0,
-        "pattern": f"^(0|{DECIMAL}([nu\u00b5\u03bcm]?s|min|h|d))$",
+        "pattern": f"^(0|{DECIMAL}({TIME_UNITS}))$",
     },
-    "rate": {"type": "string", "pattern": f"^{DECIMAL}[kMG]?bps$"},
-    "queue": {"type": "string", "pattern": f"^{DECIMAL}(p|[kKMG]?B)$"},
+    "rate": {
+        "type": "string",
+        "pattern": f"^{DECIMAL}([kKMG]?bps|([kKMG]?b|{SIZE_UNITS})/s(ec(ond)?)?)$",
+    },
+    "queue": {"type": "string", "pattern": f"^{DECIMAL}(p|{SIZE_UNITS})$"},
 }
 PROGRAM: Schema = {"type": "string", "minLength": 1}  # a real chaincode's folder may have any name
 PLUG_IN: Schema = {"type": "string", "pattern": "^.+:[A-Za-z_][A-Za-z0-9_.-]*$"}

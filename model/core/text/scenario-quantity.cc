@@ -15,6 +15,7 @@
 #include <limits>
 #include <locale>
 #include <sstream>
+#include <utility>
 
 namespace ns3
 {
@@ -38,17 +39,13 @@ constexpr Unit ALL_UNITS[] = {
     {"", "", 1}, {"%", "", 0.01},
     {"d", "s", DAY}, {"h", "s", 3600}, {"min", "s", 60}, {"s", "s", 1},
     {"ms", "s", 1e-3}, {"us", "s", 1e-6}, {"ns", "s", 1e-9},
-    {"milliseconds", "s", 1e-3, true}, {"sec", "s", 1, true}, {"seconds", "s", 1, true},
-    {"minutes", "s", 60, true}, {"hour", "s", 3600, true}, {"hours", "s", 3600, true},
-    {"day", "s", DAY, true}, {"days", "s", DAY, true}, {"w", "s", 7 * DAY, true},
-    {"week", "s", 7 * DAY, true}, {"weeks", "s", 7 * DAY, true},
-    {"month", "s", YEAR / 12, true}, {"months", "s", YEAR / 12, true},
-    {"y", "s", YEAR, true}, {"yr", "s", YEAR, true},
-    {"year", "s", YEAR, true}, {"years", "s", YEAR, true},
+    {"week", "s", 7 * DAY}, {"w", "s", 7 * DAY, true}, {"month", "s", YEAR / 12, true},
+    {"y", "s", YEAR, true},
     {"Gbps", "bit/s", 1e9}, {"Mbps", "bit/s", 1e6}, {"kbps", "bit/s", 1e3}, {"bps", "bit/s", 1},
+    {"GB/s", "bit/s", 8.0 * (1 << 30)}, {"MB/s", "bit/s", 8 << 20}, {"KB/s", "bit/s", 8 << 10},
+    {"B/s", "bit/s", 8},
     {"GB", "B", 1 << 30}, {"MB", "B", 1 << 20}, {"KB", "B", 1 << 10}, {"B", "B", 1},
-    {"kB", "B", 1 << 10}, {"MiB", "B", 1 << 20, true}, {"KiB", "B", 1 << 10, true},
-    {"bytes", "B", 1, true},
+    {"Gbit", "B", 1e9 / 8}, {"Mbit", "B", 1e6 / 8}, {"kbit", "B", 1e3 / 8}, {"bit", "B", 1.0 / 8},
     {"/s", "1/s", 1, true, true}, {"1/s", "1/s", 1, true}, {"tps", "1/s", 1, true, true},
     {"tx/s", "1/s", 1, true},
     {"kW", "W", 1e3}, {"W", "W", 1}, {"mW", "W", 1e-3}, {"uW", "W", 1e-6}, {"nW", "W", 1e-9},
@@ -59,6 +56,28 @@ constexpr Unit ALL_UNITS[] = {
     {"kWh", "J", 3.6e6, false, true}, {"Wh", "J", 3600, false, true},
     {"mWh", "J", 3.6, false, true},
     {"Ah", "C", 3600, false, true}, {"mAh", "C", 3.6, false, true},
+};
+
+using UnitSpelling = std::pair<std::string_view, std::string_view>; //!< with the unit's name
+
+/// Other symbols, whose case matters. `b` is none, since papers use it for bits and for bytes.
+constexpr UnitSpelling UNIT_SYMBOLS[] = {
+    {"kB", "KB"}, {"KiB", "KB"}, {"MiB", "MB"}, {"GiB", "GB"}, {"Kbps", "kbps"},
+    {"b/s", "bps"}, {"kb/s", "kbps"}, {"Kb/s", "kbps"}, {"Mb/s", "Mbps"}, {"Gb/s", "Gbps"},
+    {"bit/s", "bps"}, {"kbit/s", "kbps"}, {"Mbit/s", "Mbps"}, {"Gbit/s", "Gbps"},
+};
+
+/// Words and their abbreviations, which may be in any case and in the plural.
+constexpr UnitSpelling UNIT_WORDS[] = {
+    {"nsec", "ns"}, {"nanosec", "ns"}, {"nanosecond", "ns"},
+    {"usec", "us"}, {"microsec", "us"}, {"microsecond", "us"},
+    {"msec", "ms"}, {"millisec", "ms"}, {"millisecond", "ms"},
+    {"sec", "s"}, {"second", "s"}, {"min", "min"}, {"minute", "min"}, {"hr", "h"}, {"hour", "h"},
+    {"day", "d"}, {"week", "week"}, {"month", "month"}, {"yr", "y"}, {"year", "y"},
+    {"byte", "B"}, {"octet", "B"}, {"kbyte", "KB"}, {"kilobyte", "KB"},
+    {"mbyte", "MB"}, {"megabyte", "MB"}, {"gbyte", "GB"}, {"gigabyte", "GB"},
+    {"bit", "bit"}, {"kbit", "kbit"}, {"kilobit", "kbit"},
+    {"mbit", "Mbit"}, {"megabit", "Mbit"}, {"gbit", "Gbit"}, {"gigabit", "Gbit"},
 };
 // clang-format on
 
@@ -95,29 +114,56 @@ ToLowerCase(char letter)
     return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
 }
 
-/// @return how many nanoseconds, bits per second or bytes a unit is; ns-3 counts these.
-uint64_t
-CountSteps(const Unit& unit)
+bool
+IsSameInAnyCase(std::string_view one, std::string_view other)
 {
-    return static_cast<uint64_t>(std::llround(unit.base == "s" ? unit.factor * 1e9 : unit.factor));
+    const auto isSameLetter = [](char a, char b) { return ToLowerCase(a) == ToLowerCase(b); };
+    return std::equal(one.begin(), one.end(), other.begin(), other.end(), isSameLetter);
 }
 
-/// @return whether a quantity has a unit of @p base, spelled as scenario keys take it.
+/// @return the unit of a name, of another symbol or of a word; null if there is none.
+const Unit*
+FindSpelledUnit(std::string_view name)
+{
+    for (const auto& [symbol, meant] : UNIT_SYMBOLS)
+    {
+        name = name == symbol ? meant : name;
+    }
+    const bool isPlural = !name.empty() && ToLowerCase(name.back()) == 's';
+    const auto singular = name.substr(0, name.size() - (isPlural ? 1 : 0));
+    for (const auto& [word, meant] : UNIT_WORDS)
+    {
+        name = IsSameInAnyCase(singular, word) ? meant : name;
+    }
+    for (const auto& unit : ALL_UNITS)
+    {
+        if (unit.hasAnyCase ? IsSameInAnyCase(name, unit.name) : unit.name == name)
+        {
+            return &unit;
+        }
+    }
+    return nullptr;
+}
+
+/// @return how many nanoseconds, bits per second or bytes a unit is; ns-3 counts these.
+long double
+CountSteps(const Unit& unit)
+{
+    return unit.base == "s" ? std::round(unit.factor * 1e9) : unit.factor;
+}
+
+/// @return whether a quantity has a unit of @p base that scenario keys take.
 bool
 HasKeyUnit(const Quantity& quantity, std::string_view base)
 {
-    auto gap = quantity.gap;
-    TakeSpace(gap);
-    const auto* unit = quantity.unit;
-    return unit && unit->base == base && !unit->isAlias && gap.empty();
+    return quantity.unit && quantity.unit->base == base && !quantity.unit->isAlias;
 }
 
-/// @return whether a number has neither a sign nor an exponent, and digits around its point.
 bool
-IsPlainDecimal(std::string_view digits)
+IsInBits(const std::string& text)
 {
-    return digits.find_first_not_of("0123456789.") == std::string_view::npos &&
-           digits.front() != '.' && digits.back() != '.';
+    const auto quantity = Parse(text);
+    return quantity && quantity->unit && quantity->unit->name.find("bit") != std::string_view::npos;
 }
 
 /// Reads digits of a decimal number, whatever the locale.
@@ -132,20 +178,27 @@ ReadDecimal(const std::string& digits)
 }
 
 /// @param mayBeBare whether a number needs no unit; otherwise only 0 may stand alone
-/// @return a quantity in the steps of CountSteps
-std::optional<uint64_t>
-ParseSteps(const std::string& text, std::string_view base, bool mayBeBare = false)
+/// @return a quantity without a sign, in the steps of CountSteps, but not rounded
+std::optional<long double>
+ParseAmount(const std::string& text, std::string_view base, bool mayBeBare = false)
 {
     const auto quantity = Parse(text);
-    if (!quantity || !IsPlainDecimal(quantity->digits) ||
+    if (!quantity || text.front() == '-' || text.front() == '+' ||
         !(quantity->symbol.empty() ? mayBeBare || quantity->number == 0
                                    : HasKeyUnit(*quantity, base)))
     {
         return std::nullopt;
     }
     const auto number = ReadDecimal(std::string(quantity->digits)); // a double would round it
+    return number ? std::make_optional(*number * CountSteps(*quantity->unit)) : std::nullopt;
+}
+
+/// @return the nearest whole number; nothing if ns-3 cannot count that far.
+std::optional<uint64_t>
+RoundAmount(std::optional<long double> amount)
+{
     const auto limit = static_cast<long double>(std::numeric_limits<int64_t>::max());
-    const long double value = std::round(number.value_or(limit) * CountSteps(*quantity->unit));
+    const long double value = std::round(amount.value_or(limit));
     return value < limit ? std::make_optional(static_cast<uint64_t>(value)) : std::nullopt;
 }
 
@@ -155,11 +208,11 @@ std::string
 FormatSteps(uint64_t value, std::string_view largest)
 {
     const auto* unit = FindUnit(largest);
-    while (value % CountSteps(*unit) != 0)
+    while (value % static_cast<uint64_t>(CountSteps(*unit)) != 0)
     {
         ++unit;
     }
-    return std::to_string(value / CountSteps(*unit)).append(unit->name);
+    return std::to_string(value / static_cast<uint64_t>(CountSteps(*unit))).append(unit->name);
 }
 
 } // namespace
@@ -169,20 +222,23 @@ FindUnit(std::string_view name)
 {
     std::string spelling = TakeMicro(name) ? "u" : "";
     spelling += name;
-    const auto isSameLetter = [](char a, char b) { return ToLowerCase(a) == ToLowerCase(b); };
-    for (const auto& unit : ALL_UNITS)
+    for (const auto& unit : ALL_UNITS) // most texts have the unit's own name
     {
-        if (unit.hasAnyCase ? std::equal(spelling.begin(),
-                                         spelling.end(),
-                                         unit.name.begin(),
-                                         unit.name.end(),
-                                         isSameLetter)
-                            : unit.name == spelling)
+        if (unit.name == spelling)
         {
             return &unit;
         }
     }
-    return nullptr;
+    const auto slash = spelling.find('/');
+    if (slash == std::string::npos)
+    {
+        return FindSpelledUnit(spelling);
+    }
+    const auto amount = spelling.substr(0, slash);
+    const auto period = spelling.substr(slash + 1);
+    const auto* known = FindSpelledUnit(amount);
+    const bool isPerSecond = period == "S" || FindSpelledUnit(period) == FindSpelledUnit("s");
+    return isPerSecond ? FindSpelledUnit(std::string(known ? known->name : amount) + "/s") : nullptr;
 }
 
 std::optional<Quantity>
@@ -266,7 +322,7 @@ ParseShare(const std::string& text)
 std::optional<Time>
 ParseTime(const std::string& text)
 {
-    const auto value = ParseSteps(text, "s");
+    const auto value = RoundAmount(ParseAmount(text, "s"));
     return value && *value <= LONGEST_TIME ? std::make_optional(NanoSeconds(*value)) : std::nullopt;
 }
 
@@ -285,14 +341,32 @@ ParseNanoseconds(const std::string& text)
 std::optional<DataRate>
 ParseRate(const std::string& text)
 {
-    const auto value = ParseSteps(text, "bit/s");
+    const auto value = RoundAmount(ParseAmount(text, "bit/s"));
     return value ? std::make_optional(DataRate(*value)) : std::nullopt;
 }
 
 std::optional<uint64_t>
 ParseSize(const std::string& text)
 {
-    return ParseSteps(text, "B", true);
+    if (IsInBits(text))
+    {
+        const auto bits = ParseBits(text);
+        return bits ? std::make_optional((*bits + 7) / 8) : std::nullopt;
+    }
+    return RoundAmount(ParseAmount(text, "B", true));
+}
+
+std::optional<uint64_t>
+ParseBits(const std::string& text)
+{
+    constexpr long double TOLERANCE = 1e-6; // [bit] for the binary rounding of 1.056kbit
+    const auto bytes = ParseAmount(text, "B");
+    if (!bytes)
+    {
+        return std::nullopt;
+    }
+    const long double bits = 8 * (IsInBits(text) ? *bytes : std::round(*bytes));
+    return std::fabs(bits - std::round(bits)) < TOLERANCE ? RoundAmount(bits) : std::nullopt;
 }
 
 std::optional<QueueSize>
@@ -301,7 +375,7 @@ ParseQueue(const std::string& text)
     const bool packets = text.size() > 1 && text.back() == 'p';
     const std::size_t spaces = text.size() > 2 && text[text.size() - 2] == ' ' ? 1 : 0;
     const auto value = packets ? ParseCount(text.substr(0, text.size() - 1 - spaces))
-                               : ParseSteps(text, "B");
+                               : RoundAmount(ParseAmount(text, "B"));
     if (!value || *value > std::numeric_limits<uint32_t>::max())
     {
         return std::nullopt;

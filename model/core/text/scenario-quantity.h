@@ -27,8 +27,8 @@ namespace iotledger
  *
  * ns-3's own readers end the process at a wrong unit, and take other units for sizes than Fabric's
  * configuration does; so these read a text first. Each Parse… returns nothing if the text is no
- * such quantity; a plain 0 needs no unit, and one space may stand before a unit. Each Format…
- * returns the shortest text that reads back as the same value.
+ * such quantity; a plain 0 needs no unit. A number may have an exponent, and a unit may be spelled
+ * out: `2.3e-3 msec`. Each Format… returns the shortest text that reads back as the same value.
  */
 namespace quantity
 {
@@ -39,11 +39,12 @@ struct Unit
     std::string_view name;
     std::string_view base; //!< s, bit/s, B, 1/s, W, A, V, J or C; empty: a plain number
     double factor;         //!< how many of the base unit it is
-    bool isAlias{false};   //!< a word such as `seconds`, which scenario keys do not take
+    bool isAlias{false};   //!< conditions take it, but scenario keys do not, such as `years`
     bool hasAnyCase{false}; //!< `mah` and `MAH` stand for it, too
 };
 
-/// @return the unit of this name, in which µ may stand for u; null if there is none.
+/// @return the unit of a symbol, in which µ may stand for u, or of a word such as `seconds` or
+/// `kbits/sec`; null if there is none.
 const Unit* FindUnit(std::string_view name);
 
 /// A number with its unit, as it was written. It refers to the text that it was read from.
@@ -68,12 +69,13 @@ std::optional<double> ParseShare(const std::string& text);   //!< the same; 1% i
 std::optional<Time> ParseTime(const std::string& text);      //!< ns us (or µs) ms s min h
 std::optional<DataRate> ParseRate(const std::string& text);  //!< bps kbps Mbps Gbps (1000 each)
 std::optional<uint64_t> ParseSize(const std::string& text);  //!< [B] B KB (or kB) MB GB (1024 each)
+/// @return [bit] a size with its unit. ParseSize reads bits too, but rounds them up to whole bytes
+std::optional<uint64_t> ParseBits(const std::string& text);
 std::optional<QueueSize> ParseQueue(const std::string& text); //!< packets, `100p`, or a size
 /// @return what true or false says; True and TRUE are the same (YAML 1.2, 10.3.2)
 std::optional<bool> ParseFlag(const std::string& text);
 
-/// @return [ns] a time as programs write it into profiles: it may have an exponent, `2.3e+04ms`,
-/// and is not rounded, `0.244ns`
+/// @return [ns] a time as programs write it into profiles, which is not rounded: `0.244ns`
 std::optional<double> ParseNanoseconds(const std::string& text);
 
 std::string FormatNumber(double value);

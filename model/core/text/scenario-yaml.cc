@@ -7,6 +7,8 @@
 #include "scenario-yaml.h"
 
 #include "ns3/diagnostic-code.h"
+#include "ns3/scenario-notation.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/text-pattern.h"
 #include "ns3/utf8.h"
 #include "ns3/written-text.h"
@@ -97,8 +99,10 @@ const std::string MERGE_KEY = "<<";
 class TreeBuilder : public YAML::EventHandler
 {
   public:
-    TreeBuilder(const ScenarioLocation& location, RepeatedKeys repeated)
-        : m_location(location),
+    /// @param text that is parsed; it must outlive this
+    TreeBuilder(std::string_view text, const ScenarioLocation& location, RepeatedKeys repeated)
+        : m_text(text),
+          m_location(location),
           m_repeated(repeated)
     {
         m_root.location = location;
@@ -124,7 +128,7 @@ class TreeBuilder : public YAML::EventHandler
         value.location = m_open.empty() ? m_location : m_open.back().GetLocation();
         if (!m_open.empty() && m_open.back().key && !m_open.back().commaNumber.empty())
         {
-            RefuseComma(value.location, m_open.back().commaNumber);
+            RefuseComma(value.location, m_open.back().commaNumber + ReadFurtherGroups());
         }
         Add(std::move(value), anchor);
     }
@@ -245,6 +249,19 @@ class TreeBuilder : public YAML::EventHandler
         around.paired += isNumber && touches == isSecond ? 1 : 0;
     }
 
+    /// @return the rest of a number such as `1,000,000 bps`, whose second group was read last.
+    std::string ReadFurtherGroups() const
+    {
+        const auto rest = m_text.substr(std::min(m_numberEnd, m_text.size()));
+        std::size_t end = 0;
+        while (end + 1 < rest.size() && rest[end] == ',' && rest[end + 1] >= '0' && rest[end + 1] <= '9')
+        {
+            end = std::min(rest.find_first_of(",}\r\n#", end + 1), rest.size());
+        }
+        const auto groups = rest.substr(0, end);
+        return std::string(groups.substr(0, groups.find_last_not_of(' ') + 1));
+    }
+
     [[noreturn]] void RefuseComma(const ScenarioLocation& location, const std::string& number) const
     {
         std::string name;
@@ -255,7 +272,10 @@ class TreeBuilder : public YAML::EventHandler
             const std::string key = isBefore ? entries.back().key : open.key ? open.key->text : "";
             name += (name.empty() || key.empty() ? "" : ".") + key;
         }
-        throw ScenarioError(location, name, "decimals after a point, not a comma", number);
+        const auto hint = ExplainNotation(number, [](const std::string& plain) {
+            return quantity::Parse(plain).has_value();
+        });
+        throw ScenarioError(location, name, "a number without a comma", number, hint);
     }
 
     /// Puts a value that is complete where it belongs. @param anchor 0: none
@@ -344,6 +364,7 @@ class TreeBuilder : public YAML::EventHandler
         return copy;
     }
 
+    std::string_view m_text;
     ScenarioLocation m_location;
     RepeatedKeys m_repeated;
     ScenarioValue m_root;
@@ -462,7 +483,7 @@ ReadYaml(const std::string& written, const ScenarioLocation& location, RepeatedK
     {
         std::istringstream stream(EndWithComment(text));
         YAML::Parser parser(stream);
-        TreeBuilder tree(location, repeated);
+        TreeBuilder tree(text, location, repeated);
         for (uint32_t documents = 1; parser.HandleNextDocument(tree); ++documents)
         {
             // At a comma outside of all lists, yaml-cpp 0.7 finds documents without end.

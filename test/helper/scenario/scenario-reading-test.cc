@@ -82,16 +82,15 @@ TEST(Scenario, UnitsAreExactlyThoseOfTheManual)
         scenario.Set("network.link.delay", text);
         EXPECT_EQ(scenario.GetTime("network.link.delay").GetNanoSeconds(), nanoseconds) << text;
     }
-    for (const auto* wrong :
-         {"5", "5  ms", "5mss", "5MS", "-5ms", "5m", "1e3ms", "ms", "5ms x", "''"})
+    for (const auto* wrong : {"5", "5mss", "5MS", "-5ms", "5m", "1e3", "ms", "5ms x", "''"})
     {
         EXPECT_NE(SetErrorOf(MINIMAL, "network.link.delay", wrong), "") << wrong;
     }
-    for (const auto* wrong : {"1", "1Gb", "1gbps", "1GBps", "1b/s", "0", "0bps", "99999999999Gbps"})
+    for (const auto* wrong : {"1", "1Gb", "1gbps", "1GBps", "1mb/s", "0", "0bps", "99999999999Gbps"})
     {
         EXPECT_NE(SetErrorOf(MINIMAL, "network.link.rate", wrong), "") << wrong;
     }
-    for (const auto* wrong : {"2mb", "2MiB", "2TB", "-1", "two"})
+    for (const auto* wrong : {"2mb", "2Mb", "2TB", "-1", "two"})
     {
         EXPECT_NE(SetErrorOf(MINIMAL, "keyVerification.payload", wrong), "") << wrong;
     }
@@ -167,18 +166,18 @@ TEST(Scenario, SpacesThatYamlDoesNotTakeAreNamed)
 TEST(Scenario, DecimalCommasAreNamed)
 {
     EXPECT_EQ(ErrorOf(MINIMAL + "network:\n  link: { loss: 0,01 }\n"),
-              "f.yaml:3: network.link.loss: expected decimals after a point, not a comma, got "
-              "'0,01'");
+              "f.yaml:3: network.link.loss: expected a number without a comma, got '0,01' (write "
+              "0.01)");
     EXPECT_ERROR(MINIMAL + "network:\n  link: { delay: 2,5ms, loss: 0 }\n",
-                 "f.yaml:3: network.link.delay: expected decimals after a point");
+                 "f.yaml:3: network.link.delay: expected a number without a comma");
     EXPECT_EQ(ErrorOf(MINIMAL + "network:\n  link:\n    loss: 0,01\n"),
-              "f.yaml:4: network.link.loss: expected a number, from 0 to 1, got '0,01' (without a "
-              "comma: 0.01)");
+              "f.yaml:4: network.link.loss: expected a number, from 0 to 1, got '0,01' (write "
+              "0.01)");
     EXPECT_ERROR(MINIMAL + "seed: 1,000\n", "f.yaml:2: seed: ");
     EXPECT_ERROR(MINIMAL + "sweep: { network.link.loss: [0,01, 0,02] }\n",
-                 "f.yaml:2: sweep.network.link.loss: expected decimals after a point");
+                 "f.yaml:2: sweep.network.link.loss: expected a number without a comma");
     EXPECT_ERROR(MINIMAL + "sweep: { network.link.loss: [0,1, 1,5] }\n",
-                 "f.yaml:2: sweep.network.link.loss: expected decimals after a point");
+                 "f.yaml:2: sweep.network.link.loss: expected a number without a comma");
     EXPECT_EQ(ErrorOf(MINIMAL + "sweep: { seed: [10,100,1000,10000] }\n"), "");
 }
 

@@ -57,6 +57,18 @@ TEST(OperationCost, KeyHas2048BitsUnlessTheNameHasASize)
     EXPECT_EQ(8 * plain, FindOperationCost("modexp(4096)").Draw(0.5));
 }
 
+TEST(OperationCost, SizeMayBeInBits)
+{
+    const std::pair<const char*, const char*> cases[]{{"sha-256(1056bit)", "sha-256(132B)"},
+                                                      {"sha-256(163 bits)", "sha-256(21)"},
+                                                      {"modexp(1024 bits)", "modexp(1024)"}};
+    for (const auto& [inBits, same] : cases)
+    {
+        EXPECT_EQ(FindOperationCost(inBits).Draw(0.5), FindOperationCost(same).Draw(0.5)) << inBits;
+    }
+    EXPECT_EQ(FindGivenCost("sha-256", {{"sha-256(512bit)", Time(1)}}), "sha-256(512bit)");
+}
+
 TEST(OperationCost, TimeOfAProfileHasItsSpread)
 {
     const auto sign = FindOperationCost("ecdsa-p256-sign", "x86-server");
@@ -188,6 +200,8 @@ TEST(OperationCost, RefusalSaysWhatIsValid)
         {"ec-p256-add(1KB)", "ec-p256-add without a size"},
         {"sha-256()", "a size of up to 1GB"},
         {"sha-256(2GB)", "a size of up to 1GB"},
+        {"sha-256(160b)", "(write 160bit or 160B)"},
+        {"2 x sha256 + puf", R"((write { "sha-256": 2, "puf": 1 }))"},
         {"modexp(8192)", "a key size from 512 to 4096"}};
     for (const auto& [name, part] : cases)
     {
