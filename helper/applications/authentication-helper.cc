@@ -10,13 +10,16 @@
 #include "ns3/authentication-application.h"
 #include "ns3/authentication-recorder.h"
 #include "ns3/authentication-rows.h"
+#include "ns3/diagnostic-code.h"
 #include "ns3/installation.h"
 #include "ns3/ipv4.h"
 #include "ns3/name-list.h"
+#include "ns3/operation-name.h"
 #include "ns3/party-wiring.h"
 #include "ns3/program-results.h"
 
 #include <deque>
+#include <iostream>
 #include <set>
 #include <utility>
 
@@ -33,6 +36,7 @@ struct InstalledScheme
 {
     AuthenticationRecorder::Settings settings;
     PartyWiring wiring;
+    std::vector<std::string> warnings{};
     AuthenticationRecorder* recorder{nullptr}; //!< null: the program records no results
 };
 
@@ -51,6 +55,8 @@ class AuthenticationResults : public ProgramResults::System
         {
             scheme.recorder = &m_recorders.emplace_back(scheme.settings, nullptr);
             scheme.wiring.SetObserver(*scheme.recorder);
+            auto& warnings = m_results.warnings;
+            warnings.insert(warnings.end(), scheme.warnings.begin(), scheme.warnings.end());
         }
         m_results.Watch(installation, "authentication", ProgramResults::MakeSource(*installation));
     }
@@ -139,6 +145,51 @@ MakeStepCosts(const AuthenticationScheme& scheme,
     }
 }
 
+/// @return the warnings about the operations that a party computes, and about its given costs.
+std::vector<Diagnostic>
+ReviewPartyCosts(const AuthenticationScheme& scheme,
+                 const std::string& party,
+                 const GivenCosts& given)
+{
+    std::set<std::string> names;
+    std::vector<std::string> computed;
+    GivenCosts unused = given;
+    for (const auto& step : scheme.GetSteps())
+    {
+        for (const auto& [operation, count] : step.compute)
+        {
+            if (step.from == party && names.insert(operation).second)
+            {
+                computed.push_back(operation);
+                unused.erase(FindGivenCost(operation, given));
+            }
+        }
+    }
+    std::vector<Diagnostic> warnings;
+    for (const auto& [name, time] : given)
+    {
+        names.insert(name);
+        if (unused.count(name) > 0)
+        {
+            const auto meant = SuggestOperation(name, computed);
+            warnings.push_back(
+                Diagnostic::Because(DiagnosticCode::UNUSED_COST,
+                                    {},
+                                    party,
+                                    "no step of this party is charged the cost of " + name,
+                                    meant.empty() ? "" : "did you mean '" + meant + "'?"));
+        }
+    }
+    for (const auto& name : names)
+    {
+        if (const auto warning = FindAssumedUnit(name, {}, party))
+        {
+            warnings.push_back(*warning);
+        }
+    }
+    return warnings;
+}
+
 } // namespace
 
 AuthenticationHelper::AuthenticationHelper(AuthenticationScheme scheme, std::string name)
@@ -184,6 +235,14 @@ AuthenticationHelper::Install(const std::map<std::string, NodeContainer>& partie
     const auto scheme = std::make_shared<InstalledScheme>(
         InstalledScheme{{m_name, layout, options->timeout, options->transport == "udp", true},
                         {layout, *options, MakeTransport()}});
+    for (const auto& [party, given] : m_costs)
+    {
+        for (const auto& warning : ReviewPartyCosts(m_scheme, party, given))
+        {
+            scheme->warnings.push_back("AuthenticationHelper: " + warning.ToString());
+            std::cerr << "warning: " << scheme->warnings.back() << "\n";
+        }
+    }
 
     ApplicationContainer applications;
     for (std::size_t party = 0; party < installations.size(); ++party)

@@ -47,7 +47,8 @@ class AuthenticationHelper : public IotLedgerHelper
     void SetCost(const std::string& party, const std::string& operation, Time cost);
 
     /// Installs an application on each node. It ends the program if a party has no node, or if an
-    /// operation has no cost. @param parties the nodes of each, by name
+    /// operation has no cost. On std::cerr and in the results, it warns of a cost that no step is
+    /// charged, and of a data length without a unit. @param parties the nodes of each, by name
     ApplicationContainer Install(const std::map<std::string, NodeContainer>& parties) const;
 
   private:

@@ -306,7 +306,8 @@ ProgramResults::Write(const std::string& folder)
     RunStatistics statistics;
     statistics.events = Simulator::GetEventCount();
     statistics.simulatedSeconds = m_end.GetSeconds();
-    statistics.warnings = m_lastWaits;
+    statistics.warnings = warnings;
+    statistics.warnings.insert(statistics.warnings.end(), m_lastWaits.begin(), m_lastWaits.end());
     if (m_underWay > 0)
     {
         statistics.warnings.push_back("operations that were pending at the end, and have no row: " +

@@ -127,6 +127,7 @@ class ProgramResults
     ConnectionEvents connections{events};
     Ptr<ResourceRecorder> resources;
     LoadRecorder load;
+    std::vector<std::string> warnings; //!< that the helpers gave when they installed
 
   private:
     /// An application that Watch has added.
