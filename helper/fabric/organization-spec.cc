@@ -152,7 +152,8 @@ ExpandOrganizations(ScenarioValue& scenario)
         {
             RefuseValue(*written, key, ScenarioSchema::Get(key).GetExpected());
         }
-        if (const auto* file = scenario.FindPath("fabric.configtx"); file && file->text != "none")
+        const auto* file = scenario.FindPath("fabric.configtx");
+        if (file && !file->IsList() && file->text != "none") // a list has an error of its own
         {
             RefuseValue(*written,
                         key,

@@ -388,7 +388,7 @@ CheckServices(const ScenarioFields& scenario,
 {
     if (platform.providers.empty() && !platform.OnlyForwards())
     {
-        scenario.Attempt({}, [&] {
+        scenario.Attempt({TOPICS}, [&] {
             scenario.Refuse(PROVIDERS, "at least one group of providers, or " + TOPICS, "");
         });
     }

@@ -44,9 +44,12 @@ ErrorList::Add(const Diagnostic& error)
     constexpr std::size_t MOST_ALIKE = 10;
     constexpr std::size_t MOST = 100;
     const auto& [file, line] = error.location;
-    if (!m_seen.emplace(file, line, error.key, error.value.value_or(error.reason)).second)
+    // A YAML alias gives the value of one line to the same field of several maps.
+    const auto place =
+        line > 0 && error.value ? error.key.substr(error.key.rfind('.') + 1) : error.key;
+    if (!m_seen.emplace(file, line, place, error.value.value_or(error.reason)).second)
     {
-        return; // another point of the sweep has it too
+        return; // another point of the sweep, or another map, has it too
     }
     const auto shown = HideSecrets(error);
     const auto field = shown.key.substr(shown.key.rfind('.') + 1);

@@ -47,6 +47,18 @@ AssumeConditionsOf(const SectionDescription& section, std::set<std::string>& ass
     }
 }
 
+/// @return whether an error is in a section whose keys may bring other sections or roles. Those of
+/// a section that only needs others, such as fabric, do not.
+bool
+MayHideSection(const Diagnostic& error)
+{
+    return error.code != DiagnosticCode::MISSING_SECTION &&
+           std::any_of(GetSections().begin(), GetSections().end(), [&error](const auto& section) {
+               return !section.isAskedFor && (!section.checkParts || section.findRoles) &&
+                      IsWithin(error.key, section.name);
+           });
+}
+
 } // namespace
 
 ScenarioWork&
@@ -113,6 +125,10 @@ ScenarioPoint::ReadAndCheck()
     }
     auto readings = ExpandSections();
     Resolve(m_parts);
+    if (std::any_of(recovery.GetErrors().begin(), recovery.GetErrors().end(), MayHideSection))
+    {
+        recovery.Withhold(DiagnosticCode::MISSING_SECTION);
+    }
     m_ownParts = ListOwnParts();
     if (!areSectionsKnown || !ReadSections(readings))
     {

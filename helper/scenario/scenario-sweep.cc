@@ -146,7 +146,13 @@ ScenarioSweep::Read(const ScenarioValue& scenario, ErrorList& errors)
                                  QuoteValue(*written)));
     }
     std::optional<ScenarioParts> parts;
-    attempt([&] { parts.emplace(scenario); });
+    try
+    {
+        parts.emplace(scenario);
+    }
+    catch (const ScenarioError&) // the check of a point reports it, unless it follows from another
+    {
+    }
     for (const auto& entry : written->entries)
     {
         if (!attempt([&] { sweep.ReadEntry(entry, scenario, parts ? &*parts : nullptr); }))
@@ -189,9 +195,10 @@ ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
     ValuesByType cache;
     KeyEditor editor(written, cache);
     const auto first = entry.key.substr(0, entry.key.find_first_of(".["));
-    if (!IsAmong(first, ScenarioSchema::GetFields("")) && !editor.IsValid())
+    const bool hasNoMap = !ScenarioSchema::Find(first) && !GetField(scenario, first).IsMap();
+    if ((!IsAmong(first, ScenarioSchema::GetFields("")) || hasNoMap) && !editor.IsValid())
     {
-        m_lacksAxis = true; // what it abbreviates is known once the scenario's error is corrected
+        m_lacksAxis = true; // which key it sets is known once the scenario's error is corrected
         return;
     }
     if (editor.Locate(entry.key, entry.location).empty())

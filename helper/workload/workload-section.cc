@@ -147,6 +147,10 @@ AddOwnControllers(const RateControlSpec& spec, ScenarioPoint& point)
 std::vector<std::string>
 TakeBenchmarkPaths(ScenarioPoint& point)
 {
+    if (!point.Find("workload.caliper"))
+    {
+        point.Refuse("workload.caliper", "a benchmark file, or a list of at least one");
+    }
     const auto& given = *point.Find("workload.caliper");
     const auto names = given.IsScalar() ? std::vector{given} : given.items;
     std::vector<std::string> paths;

@@ -6,6 +6,7 @@
 
 #include "error-recovery.h"
 
+#include <algorithm>
 #include <stdexcept>
 #include <utility>
 
@@ -87,6 +88,15 @@ void
 ErrorRecovery::Add(const Diagnostic& error)
 {
     m_errors.push_back(error);
+}
+
+void
+ErrorRecovery::Withhold(DiagnosticCode code)
+{
+    const auto hasCode = [code](const Diagnostic& error) { return error.code == code; };
+    const auto withheld = std::remove_if(m_errors.begin(), m_errors.end(), hasCode);
+    m_isComplete = m_isComplete && withheld == m_errors.end();
+    m_errors.erase(withheld, m_errors.end());
 }
 
 void

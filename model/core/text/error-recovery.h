@@ -53,7 +53,8 @@ class ErrorRecovery
     /// Ends the current step without a further error, because it lacks the result of a failed one.
     [[noreturn]] void Abandon();
 
-    void Add(const Diagnostic& error); //!< that depends on no other
+    void Add(const Diagnostic& error);  //!< that depends on no other
+    void Withhold(DiagnosticCode code); //!< takes back its errors, as others may have caused them
     void Doubt(const std::string& key);
     bool IsDoubted(const std::string& key) const;
 
