@@ -8,11 +8,13 @@
 
 #include "ns3/devices-rows.h"
 #include "ns3/name-list.h"
+#include "ns3/operation-name.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/value-takers.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -81,6 +83,21 @@ std::vector<std::string>
 ProgramCosts::ListOperations() const
 {
     return ListKeys(m_costs);
+}
+
+void
+ProgramCosts::AddWarnings(std::vector<Diagnostic>& warnings) const
+{
+    std::set<std::string> warned; // a program may compute a length, and so name very many
+    for (const auto& [name, total] : m_totals)
+    {
+        const auto warning = FindAssumedUnit(name, {}, "devices." + m_group);
+        if (warning && warned.insert(OperationName(name).base).second &&
+            std::find(warnings.begin(), warnings.end(), *warning) == warnings.end())
+        {
+            warnings.push_back(*warning);
+        }
+    }
 }
 
 Time

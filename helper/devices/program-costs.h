@@ -47,6 +47,9 @@ class ProgramCosts
     void AddRows(CsvTable& computations, uint64_t run) const;
     std::vector<std::string> ListOperations() const; //!< @return the names that were charged
 
+    /// Warns once of each operation whose data length a program has named without a unit.
+    void AddWarnings(std::vector<Diagnostic>& warnings) const;
+
   private:
     struct Total
     {
