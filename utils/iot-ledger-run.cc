@@ -74,6 +74,29 @@ Tell(const std::vector<std::string>& warnings)
     }
 }
 
+/// Says how many finished runs in @p out have the numbers of those that are to come.
+void
+AnnounceReplacement(const std::vector<RecordedPoint>& points,
+                    uint64_t first,
+                    uint64_t repetitions,
+                    const fs::path& out)
+{
+    uint64_t count = 0;
+    for (const auto& point : points)
+    {
+        for (uint64_t run = first; run < first + repetitions; ++run)
+        {
+            count += fs::exists(out / point.folder / ("run" + std::to_string(run))) ? 1 : 0;
+        }
+    }
+    if (count > 0)
+    {
+        std::cerr << out.string() << ": " << count << " finished "
+                  << (count == 1 ? "run is" : "runs are")
+                  << " replaced, because iot-ledger-run reuses none" << std::endl;
+    }
+}
+
 /// Simulates one run of @p point and moves its files to @p folder when all are there.
 /// @return what the run warns of
 std::vector<std::string>
@@ -98,6 +121,7 @@ SimulateAll(const Scenario& scenario, uint64_t first, const fs::path& out, const
 {
     const auto points = Combine(scenario.GetAxes());
     fs::create_directories(out);
+    AnnounceReplacement(points, first, scenario.GetRepetitions(), out);
     const ResultRecorder recorder(scenario);
     recorder.AnnounceSweep(points, first, out.string());
     for (const auto& [name, values] : points)

@@ -370,7 +370,7 @@ class ShapeCheck
                                     QuoteValue(written),
                                     SuggestSection(name, written));
             }
-            return key.GetShape() == ScenarioShape::FREE ? written
+            return key.GetShape() == ScenarioShape::FREE ? ResolveFree(key, written)
                                                          : ResolveNamed(key, written, name);
         case ScenarioShape::NODES:
             return ResolveNodes(written, name);
@@ -379,6 +379,22 @@ class ShapeCheck
                        ? ResolveMap(written, key.GetName(), name)
                        : ResolveList(key, written, name);
         }
+    }
+
+    /// @return a free map. If it lists costs, its times are in canonical form.
+    static ScenarioValue ResolveFree(const ScenarioKey& key, ScenarioValue map)
+    {
+        const auto& factors = key.GetFactors();
+        const bool listsCosts = !factors.empty() && factors.front().isCost;
+        for (auto& entry : map.entries)
+        {
+            const auto time = listsCosts ? quantity::ParseTime(entry.value.text) : std::nullopt;
+            if (time && entry.value.IsScalar())
+            {
+                entry.value.text = quantity::FormatTime(*time);
+            }
+        }
+        return map;
     }
 
     static ScenarioValue ResolveScalar(const ScenarioKey& key,

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import errno
 import importlib.util
 import os
 import shlex
@@ -15,9 +16,30 @@ from . import places
 
 SYSTEM_PYTHON = "/usr/bin/python3"  # for which the script ./iot-ledger compiles and installs
 
+NO_MEMORY = "this machine does not have enough memory"
+SHORTAGES = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.ENOMEM, errno.EMFILE, errno.ENFILE)
+# What a run's process, or the C library for it, reports if the machine fails or ends it.
+FAILURES = (
+    *map(os.strerror, (*SHORTAGES, errno.EAGAIN, errno.EIO, errno.EROFS, errno.ESTALE)),
+    *(f"ended by SIG{name}" for name in ("KILL", "TERM", "HUP", "INT", "XCPU", "XFSZ", "BUS")),
+    NO_MEMORY,
+    "MemoryError",
+    "bad_alloc",
+    "cannot write",  # as the simulator's WriteError says it
+    "cannot be written",
+)
+
 
 class WrongPython(ImportError):
     """The package was imported by another Python than the one that it was built for."""
+
+
+def has_caused(error: str) -> bool:
+    """Return whether a run's error says that the machine has failed, and not the scenario.
+
+    Only the text can tell, because a failed process and a stored result leave nothing else.
+    """
+    return any(failure in error for failure in FAILURES)
 
 
 def count_cores() -> int:

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from .._core import Diagnostic
+    from .._core import Code, Diagnostic
 
 
 @dataclass(eq=False)
@@ -36,11 +36,12 @@ class Mismatch(ValueError):
         parts = [place, self.key, self.about, f"expected {self.expected}, got {got}"]
         return ": ".join(filter(None, parts)) + (f"; {self.hint}" if self.hint else "")
 
-    def to_diagnostic(self) -> Diagnostic:
-        """Return the same error in the form of the simulator's."""
+    def to_diagnostic(self, code: Code | None = None) -> Diagnostic:
+        """Return the same in the form of the simulator's errors. @param code of a warning"""
         from .._core import Code, Diagnostic
 
-        code = Code.MISSING_VALUE if self.value is None else Code.INVALID_VALUE
+        if code is None:
+            code = Code.MISSING_VALUE if self.value is None else Code.INVALID_VALUE
         return Diagnostic(
             code, self.file, self.line, self.key, self.expected, self.value, self.about, self.hint
         )

@@ -108,13 +108,14 @@ def add_parser(commands: Commands) -> None:
         "--replace",
         action="store_true",
         help="delete runs with another scenario or other settings from the results folder, instead "
-        "of reporting an error; matching runs are reused",
+        "of reporting an error; a warning says how many, and matching runs are reused",
     )
     run.add_argument(
         "--keep",
         action="store_true",
         help="reuse finished runs in the results folder even if another build of the simulator "
-        "produced them; by default such runs are repeated, with a warning",
+        "produced them, and continue with their defaults; by default such runs are repeated, with "
+        "a warning",
     )
     add_pcap(run)
     run.add_argument(
@@ -148,7 +149,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._runs.adviser import Adviser, apply_default
     from .._runs.fork_server import SERVERS
     from .._runs.output_cache import OutputCache
-    from .._store import folders, manifest
+    from .._store import folders, former_defaults, manifest
     from .consent import confirm
 
     began = time.monotonic()
@@ -165,7 +166,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         exports_blocks = options.export_blocks is not None
         traces = Traces(tuple(options.pcap), options.netanim, options.messages, exports_blocks)
         if options.keep:  # the sweep may then continue with the scenario that it has stored
-            older, _ = folders.with_older_defaults(out, scenario)
+            older, _ = former_defaults.apply(out, scenario)
             if older is not scenario:
                 confirm(older, out)
         planner = partial(
@@ -182,7 +183,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except (Exception, SystemExit) as error:
         return refuse(error)
     _keep_source(options.scenario, plan)
-    warn(scenario.warnings)
+    warn(plan.warnings)
     if advice := speedups.suggest_membership(scenario, plan.points):
         print(f"note: {advice}", file=sys.stderr)
     is_wanted = apply_default(options.advice)
@@ -221,7 +222,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
                     answer,
                 )
             output = _collect_output(printer, tables, options.json)
-            if not adviser.interruption:
+            if not adviser.is_incomplete:
                 cache.store(asdict(output))
         for path in edited:
             print(
@@ -247,7 +248,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         ) from None
     except OSError as error:
         raise unwritable(error, out) from None
-    warn(run_warnings.of_result(out, scenario.warnings, options.pcap))
+    warn(run_warnings.of_result(out, plan.warnings, options.pcap))
     _tell_printed(plan)
     if logs := sorted(out.glob("*/run*/caliper.log")):
         print(f"log:     {logs[0]}")
@@ -262,7 +263,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             results=str(out),
             report=str(out / "report.html"),
         )
-        for name in ("trust", "precision", "choice", "advice"):  # a new field goes last
+        for name in ("trust", "precision", "choice", "advice", "flat_keys"):  # new fields go last
             fields[name] = fields.pop(name)
     if adviser.interruption:
         print(

@@ -96,6 +96,7 @@ def execute(options: argparse.Namespace) -> int:
     require_linux("serve")  # epoll
     core = simulator()
     from .._base.traces import Traces
+    from .._evaluation import availability
     from .._serve import serve
     from .._store import folders
 
@@ -124,7 +125,8 @@ def execute(options: argparse.Namespace) -> int:
                 f"{out}: expected an output folder without the scenario itself; choose another "
                 "with --out"
             )
-        warn(point.warnings)
+        issued = [*point.warnings, *map(str, availability.find_warnings(point))]
+        warn(issued)
         facts = serve.serve(
             point, wishes, out, options.replace, Traces(tuple(options.pcap)), printer
         )
@@ -141,7 +143,7 @@ def execute(options: argparse.Namespace) -> int:
         if isinstance(error, OSError) and not is_blamed(error):
             raise unwritable(error, out) from None
         return refuse(error)
-    warn(line for line in facts["warnings"] if line not in point.warnings)
+    warn(line for line in facts["warnings"] if line not in issued)
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
     scenario_file = shlex.quote(str(out / "scenario.yaml"))
     replay_out = shlex.quote(f"{out}-replayed")

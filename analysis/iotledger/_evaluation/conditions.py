@@ -586,7 +586,7 @@ def find_errors(scenario: Any) -> list[_core.Diagnostic]:
                 _check_clause(clause, core)
                 # A partial scenario may lack rounds and batteries.
                 if not isinstance(core, PartialScenario):
-                    if unknown := _not_applicable(clause.term, core):
+                    if unknown := not_applicable(clause.term, core):
                         raise unknown
         except Mismatch as error:
             errors.append(_locate(error, core, key))
@@ -605,30 +605,21 @@ def refuse_term(text: str, scenario: Any, source: str) -> None:
     try:
         term = parse_term(text)
         _check_name(term, core)
-        if unknown := _not_applicable(term, core):
+        if unknown := not_applicable(term, core):
             raise unknown
     except Mismatch as error:
         raise ValueError(f"{source}: {error}") from None
 
 
 def warnings_of(scenario: Any) -> list[_core.Diagnostic]:
-    """Return the warnings about the keys `answer`, `require` and `best` of a valid scenario.
-
-    An entry of `answer` that the scenario cannot have, as when --set has replaced its rounds, is
-    left out of the answer.
-    """
+    """Return the warnings about the swept keys that `best` names, and the bounds of `require`."""
     core = getattr(scenario, "core", scenario)
     heading = read_heading(core.to_yaml())
-    found = [
-        _locate(unknown, core, "answer")
-        for text in heading.terms
-        if (unknown := _not_applicable(parse_term(text), core))
-    ]
+    found = []
     if heading.choice:
-        choice = parse_choice(heading.choice)
         swept = [key for key in heading.swept if key != "repetitions"]
-        if unknown := _not_applicable(choice.term, core) or choice.find_unswept(swept):
-            found.append(_locate(unknown, core, "best"))
+        if unswept := parse_choice(heading.choice).find_unswept(swept):
+            found.append(_locate(unswept, core, "best"))
     for clause in parse(heading.requirement) if heading.requirement else ():
         if lacking := without_percent(clause):
             found.append(_locate(lacking, core, "require"))
@@ -709,7 +700,7 @@ def _has_fixed_name(term: Term, declared: Sequence[Definition]) -> bool:
     return any(definition.name.startswith((f"{first}.", f"{first}[")) for definition in declared)
 
 
-def _not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
+def not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what is wrong if a scenario cannot have the quantity, flow or battery of a term."""
     if term.quantity == BATTERY:
         return missing_battery(term, scenario)

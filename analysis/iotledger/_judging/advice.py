@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .._base import files
+from .._base import files, machine
 
 FILE = "advice.json"
 
@@ -142,7 +142,10 @@ def store(advice: Advice, folder: Path) -> None:
 
 
 def load(folder: Path) -> Advice | None:
-    """Return the advice that a result has stored; None if it has none that can be read."""
+    """Return the advice that a result has stored; None if it has none that can be read.
+
+    Releases up to 1.2.0 also stored a failure of the machine, which is no outcome of a run.
+    """
     try:
         fields = json.loads((folder / FILE).read_bytes())
         advice = Advice(
@@ -155,5 +158,7 @@ def load(folder: Path) -> Advice | None:
             tuple(map(Experiment.from_dict, fields["experiments"])),
         )
     except (OSError, ValueError, LookupError, TypeError, AttributeError, RecursionError):
+        return None
+    if any(machine.has_caused(experiment.error) for experiment in advice.experiments):
         return None
     return advice if advice.experiments else None

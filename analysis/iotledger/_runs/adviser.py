@@ -43,19 +43,23 @@ class Adviser:
     objects: Mapping[str, Any] | None = None  # of a script
     # The Ctrl-C that ended the further runs. The result is then completed without advice.
     interruption: KeyboardInterrupt | None = field(default=None, init=False)
+    # Whether Ctrl-C or a failure of the machine has left further runs to a repeated command.
+    is_incomplete: bool = field(default=False, init=False)
 
     def __call__(self, tables: Tables, *_: object) -> None:
-        is_stored = (tables.folder / advice_file.FILE).exists()  # it goes when a run changes
+        is_stored = bool(advice_file.load(tables.folder))  # it goes when a run changes
         if is_stored and not self.is_wanted:
             return
+        if not is_stored:
+            (tables.folder / advice_file.FILE).unlink(missing_ok=True)
         try:
             advice = self._advise(tables)
         except KeyboardInterrupt as interruption:
-            self.interruption = interruption
+            self.interruption, self.is_incomplete = interruption, True
             return
         if advice:
             advice_file.store(advice, tables.folder)
-        elif not is_stored:
+        elif not is_stored and not self.is_incomplete:
             folders.remove_experiments(tables.folder)
 
     def _advise(self, tables: Tables) -> advice_file.Advice | None:
@@ -75,4 +79,6 @@ class Adviser:
             tables.folder, jobs, executor, self.progress, self.announce, options
         )
         scenario = Scenario(self.scenario, self.objects)
-        return advise_sweep(scenario, tables, experimenter, is_forced=bool(self.is_wanted))
+        advice = advise_sweep(scenario, tables, experimenter, is_forced=bool(self.is_wanted))
+        self.is_incomplete = experimenter.is_incomplete
+        return advice

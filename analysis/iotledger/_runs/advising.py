@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import math
 import tempfile
-import warnings
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from pathlib import Path
@@ -19,6 +18,7 @@ from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
 from .. import _core
 from .._base import effort
+from .._base.caller import warn_caller
 from .._base.heading import read_heading
 from .._base.points import Point, file_name
 from .._base.progress import Progress
@@ -94,7 +94,7 @@ class _Variant(NamedTuple):
     plan: Plan
 
 
-@dataclass(frozen=True)
+@dataclass
 class Experimenter:
     """Makes the further runs."""
 
@@ -104,9 +104,11 @@ class Experimenter:
     progress: Callable[[], Progress | None] | None = None
     announce: Callable[[str], None] | None = None  # gets the keys before their runs begin
     options: Mapping[str, Any] = field(default_factory=dict)  # of `sweeps.make_plan`
+    # Whether the machine has failed in a further run, so that the advice is still to be given.
+    is_incomplete: bool = field(default=False, init=False)
 
     def try_keys(self, baseline: Baseline, budget: float, fewest: int = 0) -> Advice | None:
-        """Return what relieving some keys gives; None if no key could be tried.
+        """Return what relieving some keys gives; None if no key could be tried, or if incomplete.
 
         @param budget estimated CPU time [s]
         @param fewest keys that are tried even beyond it
@@ -130,6 +132,8 @@ class Experimenter:
             if not chosen:
                 return None
             errors = self._run(chosen)
+            if self.is_incomplete:
+                return None
             unchanged = experiments.measure(goal, *before)
             tried = []
             for candidate, relief, plan in chosen:
@@ -179,10 +183,13 @@ class Experimenter:
             self.announce(listed([variant.relief.key for variant in chosen]))
         progress = self.progress() if self.progress else None
         try:
-            with warnings.catch_warnings():
-                warnings.simplefilter("ignore")  # the result's own runs have had the same
-                variants.make_runs(plans, self.jobs, progress, self.executor)
+            variants.make_runs(plans, self.jobs, progress, self.executor)
         except SweepError as error:
+            if error.machine_error:
+                self.is_incomplete = True
+                warn_caller(
+                    [f"the advice is missing: {variants.suggest_retry(error)}"], UserWarning
+                )
             return variants.find_errors(error)
         return {}
 

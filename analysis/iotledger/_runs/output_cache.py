@@ -84,8 +84,7 @@ def _describe_plan(plan: sweeps.Plan) -> object:
     """Return what tells two plans apart. The digest of a task covers the compiled simulator."""
     tasks = [(task.folder, task.digest, task.traces, task.run_point) for task in plan.tasks]
     inputs = [plan.inputs.of(scenario) for scenario in plan.resolved.values()]
-    warnings = [str(warning) for warning in plan.tasks[0].warnings]
-    return plan.scenario_yaml, tasks, inputs, warnings
+    return plan.scenario_yaml, tasks, inputs, plan.warnings
 
 
 def _describe_program() -> object:

@@ -21,9 +21,9 @@ from .._base.heading import read_heading
 from .._base.points import Point, expand
 from .._base.progress import Progress
 from .._results import merge
-from .._store import folders
+from .._store import deletions, former_defaults
 from .._store.stored import Pairs
-from . import executors, stage_folders, sweeps
+from . import executors, losses, stage_folders, sweeps
 from .fork_server import SERVERS
 from .sweeps import Plan
 
@@ -73,7 +73,7 @@ def _make_study(scenario: Any, plan: Plan) -> Study:
     """Return the first stages of a plan's points, with the defaults that the plan has kept."""
     from .stages import Study
 
-    kept = folders.with_older_defaults(plan.out, scenario)[0] if plan.keep else scenario
+    kept = former_defaults.apply(plan.out, scenario)[0] if plan.keep else scenario
     scenarios = {
         point.number: kept.at_point({**point.values, "results.format": "csv"})
         for point in (plan.points if kept is scenario else expand(kept))
@@ -136,13 +136,14 @@ def make_runs(
 ) -> None:
     """Makes the missing runs of some plans side by side, and keeps any of later stages.
 
-    @param changed as `sweeps.prepare` has it
+    @param changed as `sweeps.lay_out` has it
     """
     with contextlib.ExitStack() as locks:
-        waiting = []
         for plan in plans:
             locks.enter_context(sweeps.locked(plan.out))
-            waiting += sweeps.prepare(plan, changed, replace=False)
+        lost = [loss for plan in plans for loss in losses.find(plan, False, changed)]
+        deletions.announce(plans[0].out.parent, lost)
+        waiting = [task for plan in plans for task in sweeps.lay_out(plan, changed, replace=False)]
         costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
         sweeps.make_runs(replace(plans[0], costs=costs), waiting, jobs, executor, progress())
 

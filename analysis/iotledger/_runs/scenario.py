@@ -17,6 +17,7 @@ from .. import _core
 from .._base.caller import brief_errors
 from .._base.places import explain_misspelled, find_scenario
 from .._base.points import expand, yaml_text
+from .._evaluation import availability
 from .._parts.script_objects import Objects
 from .._store import relocation
 
@@ -157,12 +158,12 @@ class Scenario:
     def warnings(self) -> list[str]:
         """Warnings about settings that do not have their expected effect, such as unused options in a Caliper file.
         Each warning is one line."""
-        return self.core.warnings
+        return [*self.core.warnings, *map(str, availability.find_warnings(self.core))]
 
     @property
     def diagnostics(self) -> list[_core.Diagnostic]:
         """The same warnings with their fields, such as `code`, `file`, `line`, `key`, `value` and `hint`."""
-        return self.core.diagnostics
+        return [*self.core.diagnostics, *availability.find_warnings(self.core)]
 
     @property
     def nodes(self) -> pandas.DataFrame:

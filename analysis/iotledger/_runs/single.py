@@ -28,7 +28,8 @@ from .._parts.world import Controls
 from .._evaluation import conditions
 from .._results.merge import TABLES
 from .._results.result import Result
-from .._store import cpp_results, folders, manifest, profile_facts, trace_files
+from .._store import cpp_results, deletions, folders, manifest, profile_facts, trace_files
+from .._store.deletions import Loss, Reason
 from .._store.inputs import Inputs, add_modules, leave_out_present
 from . import run_warnings, speedups
 from .scenario import Scenario, ScenarioLike
@@ -143,10 +144,11 @@ class Simulation(Controls):
             folders.check_same(self._named, resolved, run, inputs)
         inputs.check_place(self._named)
         components = tuple(point.core.components)
+        self._is_announced = _announce_losses(self._named, inputs, run, manifest.run_digest(text, run, components=components))
         began, folder, part = manifest.clocks(), self._folder, self._part
         self._describe = lambda statistics: manifest.of_run(
             text, run, statistics, began, manifest.run_digest(text, run, components=components), traces.arguments(),
-            point.core.diagnostics, scenario.core.written, inputs.origins(resolved, folder), part, components=components)
+            point.diagnostics, scenario.core.written, inputs.origins(resolved, folder), part, components=components)
         self._session = session = Session(point.core, run, self._part, traces.arguments(), scenario.objects)
         super().__init__(session.run, point.core, session.cast.devices)
         self._close = weakref.finalize(self, _discard, session, self._part)
@@ -201,8 +203,11 @@ class Simulation(Controls):
         try:
             add_modules(self._part, self._inputs.roots(self._part))
             self._inputs.note_origins(self._part, self._folder)
+            facts = self._describe(statistics)
+            if not self._is_announced and folders.identify_runs([self._folder]) - {manifest.identify(facts)}:
+                deletions.announce(self._named, [Loss(Reason.OTHER_COURSE)])  # only the run could tell
             Inputs().remove_older(self._folder)
-            _replace(self._folder, self._part, self._describe(statistics))
+            _replace(self._folder, self._part, facts)
         finally:
             self.close()
         result = Result(self._named if self._named.absolute() == self._folder else self._folder)
@@ -269,6 +274,17 @@ def _check_place(folder: Path, part: Path) -> None:
     for name in ("netanim.xml", *TABLES, *(() if own else (manifest.NAME,))):
         if name not in own and (folder / name).exists():
             raise FileExistsError(errno.EEXIST, "this file does not belong to a run", str(folder / name))
+
+
+def _announce_losses(folder: Path, inputs: Inputs, run: int, digest: str) -> bool:
+    """Says which finished runs a run will replace, unless it repeats the one that is there. @return whether it did"""
+    count = deletions.count_all(folder)
+    if not count or (folders.facts_of(folder) or {}).get("digest") == digest:
+        return False
+    found = folders.compare(folder, inputs.scenario_yaml, run, inputs)
+    loss = Loss(Reason.OTHER_SCENARIO, folders.describe_first(found.said)) if found.said else Loss(Reason.OTHER_COURSE)
+    deletions.announce(folder, [loss] * count)
+    return True
 
 
 def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:

@@ -30,9 +30,7 @@ def begin(plan: Plan, may_replace: bool) -> Pairs:
     @return as `sweeps.check_folder` does
     @throws OtherResults if the folder has runs of another scenario, and these may not be replaced
     """
-    changed: Pairs = sweeps.check_folder(plan, may_replace)
-    sweeps.renumber(plan)
-    sweeps.check_stages(plan, may_replace)
+    changed: Pairs = sweeps.claim(plan, may_replace, is_study=True)
     for point in plan.points:
         _adopt_plain_runs(plan, point)
     if not folders.has_results_of(plan.out, plan.inputs):
@@ -56,7 +54,7 @@ def link_last_runs(stages: Sequence[Plan], final: Plan) -> None:
     """Gives the folder of a result the runs of each point's last stage, and no others."""
     sources = {(task.point, task.run): task.folder for stage in stages for task in stage.tasks}
     with warnings.catch_warnings():
-        warnings.simplefilter("ignore")  # the stages have named the runs that were repeated
+        warnings.simplefilter("ignore")  # the stages have said the same
         missing = sweeps.begin(final, replace=True)
     for task in missing:
         shutil.rmtree(task.folder, ignore_errors=True)

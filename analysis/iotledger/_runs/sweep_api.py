@@ -111,7 +111,7 @@ def sweep(
         cores=cores or 0,
     )
     plan = planner(folder)
-    warn_caller(scenario.warnings)
+    warn_caller(plan.warnings)
     advise = partial(speedups.advise, scenario.core, plan.points, traces)
     shown = for_caller if progress else None
     adviser = Adviser(scenario.core, plan, advice, jobs, executor, shown, objects=scenario.objects)
@@ -134,7 +134,7 @@ def sweep(
         broken = failures.find_with_errors(tables) if len(plan.points) > 1 else {}
         complaints = run_warnings.of_broken_points(tables, broken)
         cache.store(complaints)
-    warn_caller(run_warnings.of_result(folder, scenario.warnings, traces.pcap))
+    warn_caller(run_warnings.of_result(folder, plan.warnings, traces.pcap))
     warn_caller(complaints)
     result = Result(folder)
     result.temporary_folder = temporary

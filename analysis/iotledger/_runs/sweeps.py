@@ -20,7 +20,7 @@ import sys
 import threading
 import warnings
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
-from dataclasses import dataclass, field, replace as replace_fields
+from dataclasses import replace as replace_fields
 from functools import cache
 from itertools import accumulate
 from pathlib import Path
@@ -33,12 +33,13 @@ from .._base.points import Point, expand
 from .._base.progress import Progress, Silent, TimeLeft
 from .._base.text import noun
 from .._base.traces import Traces
-from .._evaluation import conditions
+from .._evaluation import availability, conditions
 from .._results import merge
-from .._store import cpp_results, folders, growth, manifest, profile_facts, trace_files
+from .._store import cpp_results, deletions, folders, former_defaults, growth, manifest, profile_facts, trace_files
 from .._store.inputs import UP, Inputs, add_modules
-from . import executors
+from . import executors, losses
 from .fork_server import SERVERS
+from .plan import Plan, is_done
 from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
 
 if TYPE_CHECKING:
@@ -63,6 +64,11 @@ class SweepError(RuntimeError):
         for outcome in [own for own in self.failures if own.traceback][:1]:
             self.add_note(f"In {'/'.join(Path(outcome.task.folder).parts[-2:])}:\n{outcome.traceback}")
 
+    @property
+    def machine_error(self) -> str:
+        """The first error that is the machine's and not the scenario's, such as a full disk; empty if there is none."""
+        return next((outcome.error for outcome in self.failures if outcome.is_of_machine), "")
+
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.failures, self.total), vars(self)
 
@@ -77,26 +83,6 @@ class SweepInterrupted(KeyboardInterrupt):
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.finished, self.total)
-
-
-@dataclass(frozen=True)
-class Plan:
-    """The runs of some points, and where they go."""
-
-    out: Path
-    points: list[Point]  # with their scenarios as they are stored
-    repetitions: int
-    costs: dict[Task, float]  # CPU time that a run is expected to take [s], in the order in which they go
-    scenario_yaml: str = ""  # of a sweep, as it is stored
-    keep: bool | None = None  # whether runs of another build stay; none if nobody can ask for that
-    inputs: Inputs = field(default_factory=Inputs)
-    resolved: Mapping[int, str] = field(default_factory=dict)  # the scenario of each point, with absolute paths
-    estimates: Sequence[Estimate] = ()  # of each point, if its runs are cut into partitions
-
-    @property
-    def tasks(self) -> list[Task]:
-        """The runs, in the order in which they go."""
-        return list(self.costs)
 
 
 def make_plan(scenario: Any, out: str | Path,
@@ -120,10 +106,10 @@ def make_plan(scenario: Any, out: str | Path,
     profile_facts.refuse_errors(scenario.to_yaml())
     merge.wants_parquet(scenario.to_yaml())
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
-    diagnostics = tuple(scenario.diagnostics)
+    diagnostics = (*scenario.diagnostics, *availability.find_warnings(scenario))
     given = scenario
     if keep and not points:
-        scenario, changed = folders.with_older_defaults(Path(out), scenario)
+        scenario, changed = former_defaults.apply(Path(out), scenario)
         if changed:
             warnings.warn(f"{out}: continues with its original defaults "
                           f"({folders.describe(changed)})", stacklevel=2)
@@ -231,11 +217,8 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
                                                for task, cost in plan.costs.items()})
             executor, jobs = None, 1
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
-        if replace or not (plan.out / "scenario.yaml").exists():  # otherwise that file tells whose stages it has
-            check_folder(plan, replace)
-            renumber(plan)
-            check_stages(plan, replace)
-        waiting = begin(plan, replace)
+        changed = claim(plan, replace)
+        waiting = begin(plan, replace, changed)
         if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
             warn_caller([advice], UserWarning)
         make_runs(plan, waiting, jobs, executor, progress)
@@ -253,12 +236,32 @@ def publish(plan: Plan, answer: Callable[..., None] | None) -> Tables:
         raise
 
 
-def begin(plan: Plan, replace: bool) -> list[Task]:
-    """Makes the folder of a plan that of an unfinished sweep, unless it has the plan's finished result.
+def claim(plan: Plan, replace: bool, is_study: bool = False) -> folders.Pairs:
+    """Checks a plan's locked folder, says which finished runs it will lose, and removes the stages of other scenarios.
 
-    Traces stay as long as their runs do. @return as `prepare` does @throws as `execute` does
+    @param is_study whether `precision` chooses the runs @return as `check_folder` does @throws as `execute` does
     """
     changed = check_folder(plan, replace)
+    has_own_stages = not replace and not is_study and (plan.out / "scenario.yaml").exists()  # that file has been checked
+    difference = folders.describe_difference(plan.out, plan.inputs) if replace else ""
+    deletions.announce(plan.out, losses.find_merged(plan, difference))
+    renumber(plan)
+    stages = [] if has_own_stages else folders.find_other_stages(plan.out, plan.scenarios, plan.inputs, replace)
+    lost = losses.find(plan, replace, changed, difference, is_study)
+    deletions.announce(plan.out, [*lost, *losses.find_staged(stages, difference)])
+    folders.remove_stages(plan.out, stages)
+    return changed
+
+
+def begin(plan: Plan, replace: bool, changed: folders.Pairs | None = None) -> list[Task]:
+    """Makes the folder of a plan that of an unfinished sweep, unless it has the plan's finished result.
+
+    Traces stay as long as their runs do. The caller has said which finished runs this costs.
+
+    @param changed what `check_folder` has returned, if the caller has called it
+    @return as `lay_out` does @throws as `execute` does
+    """
+    changed = check_folder(plan, replace) if changed is None else changed
     renumber(plan)  # before the scenario is stored, so that it names no point with the runs of another
     has_traces = (plan.out / trace_files.FOLDER).is_dir()
     earlier = folders.identify_runs(plan.out.glob(f"{folders.POINTS}/run*")) if has_traces else set()
@@ -267,7 +270,7 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
         _withdraw_merged(plan.out)
     plan.inputs.remove_older(plan.out)
     merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
-    waiting = prepare(plan, changed, replace)
+    waiting = lay_out(plan, changed, replace)
     if waiting:
         _withdraw_merged(plan.out)
     if has_traces:
@@ -281,12 +284,14 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
     _check_place(plan.out)
     try:
         changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
-    except folders.OtherResults:
-        if not growth.is_extended_by(plan.out, plan.points, plan.repetitions, _scenarios_by_folder(plan), plan.inputs):
+    except folders.OtherResults as error:
+        if not growth.is_extended_by(plan.out, plan.points, plan.repetitions, plan.scenarios, plan.inputs):
+            if plan.keep is False and former_defaults.would_help(plan.out, plan.inputs.scenario_yaml):
+                error.strerror += "; --keep (in Python keep=True) extends that sweep with its original defaults"
             raise
         changed = {}
     if not replace and any(warning.code == _core.Code.STORED_SWEEP for warning in plan.tasks[0].warnings):
-        folders.check_points(plan.out, _scenarios_by_folder(plan), plan.inputs)  # the same text gave others then
+        folders.check_points(plan.out, plan.scenarios, plan.inputs)  # the same text gave others then
     plan.inputs.check_place(plan.out)
     return changed
 
@@ -294,26 +299,24 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
 def renumber(plan: Plan) -> None:
     """Gives the points that a plan's folder has already their folders in the plan."""
     as_written = [point for point in plan.points if point.stretch == 1]  # a longer one may equal another point
-    if names := growth.find_moves(plan.out, as_written):
+    if names := growth.find_moves(plan.out, as_written, plan.scenarios, plan.inputs):
         _withdraw_merged(plan.out)
         growth.rename(plan.out, names)
 
 
-def check_stages(plan: Plan, replace: bool) -> None:
-    """Refuses a folder with stages of `precision` that are of another scenario, or else removes these."""
-    folders.check_stages(plan.out, _scenarios_by_folder(plan), plan.inputs, replace)
-
-
-def _scenarios_by_folder(plan: Plan) -> dict[str, str]:
-    return {point.folder: plan.resolved[point.number] for point in plan.points}
-
-
 def is_finished(plan: Plan) -> bool:
     """Whether a plan's folder has all its runs, as this build makes them."""
-    return all(map(_is_finished, plan.tasks))
+    return all(map(is_done, plan.tasks))
 
 
-def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = True) -> list[Task]:
+def prepare(plan: Plan) -> list[Task]:
+    """Does what `lay_out` does, after it has said which finished runs that costs."""
+    renumber(plan)
+    deletions.announce(plan.out, losses.find(plan, replace=True))
+    return lay_out(plan)
+
+
+def lay_out(plan: Plan, changed: folders.Pairs | None = None, replace: bool = True) -> list[Task]:
     """Writes the scenarios of a plan's points and the files that they name, and removes the runs of others.
 
     @param changed defaults that are others than when the sweep began, there and here
@@ -329,55 +332,23 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         folder.mkdir(exist_ok=True)
         merge.write_text(folder / "scenario.yaml", point.yaml)
     folders.remove_points(plan.out, planned)
-    missing = [task for task in plan.tasks if not _is_finished(task)]
-    others = {task for task in missing if _has_run(plan, task, changed, is_cut=task.cores > 0)}
-    if switched := [task for task in missing if _has_run(plan, task, changed, is_cut=task.cores == 0)]:
-        _name_switched(plan, switched)
+    missing = [task for task in plan.tasks if not is_done(task)]
     if plan.keep:
+        others = {task for task in missing if plan.has_run(task, changed, is_cut=task.cores > 0)}
         missing = [task for task in missing if task not in others]
         if missing and any(_has_older_profile(plan, task) for task in others):
             warnings.warn(f"{plan.out}: a bundled profile has changed since the kept runs were made, so the new "
                           "runs have other costs; omit --keep to repeat all runs", stacklevel=3)
-    elif others:
-        _name_others(plan, len(others), changed)
     for task in set(plan.tasks).difference(missing):
         add_modules(Path(task.folder), task.parcel.roots if task.parcel else ())
         manifest.update_warnings(Path(task.folder), task.warnings)
     return missing
 
 
-def _is_finished(task: Task, contents: bool = True) -> bool:
-    return manifest.is_finished(task.folder, task.digest, task.traces, contents,
-                                task.parcel.folders if task.parcel else ())
-
-
-def _has_run(plan: Plan, task: Task, changed: folders.Pairs | None, is_cut: bool) -> bool:
-    """Whether any build has finished a task's run. @param is_cut whether it did so with --cores"""
-    parcel = task.parcel or Parcel(())
-    return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces,
-                           changed or {}, (parcel.digest, parcel.older_digest), parcel.folders, is_cut)
-
-
 def _has_older_profile(plan: Plan, task: Task) -> bool:
     """Return whether a shipped profile has changed since a task's run was finished."""
     digests = manifest.load(Path(task.folder)).get("profileDigests", {})
     return profile_facts.have_changed(plan.resolved[task.point], digests)
-
-
-def _name_switched(plan: Plan, tasks: Sequence[Task]) -> None:
-    """Says that finished runs are repeated because --cores was added or omitted, while there is time to stop that."""
-    then, now = ("without", "with") if tasks[0].cores else ("with", "without")
-    warnings.warn(f"{plan.out}: {len(tasks)} finished {noun(len(tasks), 'runs')} {then} --cores "
-                  f"{'is' if len(tasks) == 1 else 'are'} repeated {now} it, because the results differ slightly",
-                  stacklevel=3)
-
-
-def _name_others(plan: Plan, count: int, changed: folders.Pairs | None) -> None:
-    """Says that finished runs are made anew, while there is time to stop that."""
-    since = f"; defaults have changed since ({folders.describe(changed)})" if changed else ""
-    way = "" if plan.keep is None else "; --keep (in Python keep=True) keeps such runs"
-    warnings.warn(f"{plan.out}: {count} finished {noun(count, 'runs')} of another build of the program "
-                  f"{'is' if count == 1 else 'are'} repeated{since}{way}", stacklevel=3)
 
 
 def make_runs(plan: Plan, waiting: Sequence[Task], jobs: int | None = None, executor: Any = None,
@@ -392,7 +363,7 @@ def make_runs(plan: Plan, waiting: Sequence[Task], jobs: int | None = None, exec
                            max(sum(plan.costs[task] for task in waiting) / jobs, *(plan.costs[task] for task in waiting)))
             failures = _run_all(waiting, plan.costs, jobs, executor, progress)
     except KeyboardInterrupt:
-        left = sum(not _is_finished(task, contents=False) for task in waiting)
+        left = sum(not is_done(task, contents=False) for task in waiting)
         raise SweepInterrupted(len(plan.tasks) - left, len(plan.tasks)) from None
     finally:
         progress.end()
@@ -447,9 +418,9 @@ def _outcome_of(future: Future, task: Task) -> Outcome:
     try:
         return future.result()
     except CancelledError:
-        return Outcome(task, 0.0, "lost, because the executor has stopped")
+        return Outcome(task, 0.0, "lost, because the executor has stopped", is_lost=True)
     except Exception as error:  # whatever the executor could not do
-        return Outcome(task, 0.0, f"{type(error).__name__}: {error}")
+        return Outcome(task, 0.0, f"{type(error).__name__}: {error}", is_lost=True)
 
 
 def _check_place(out: Path) -> None:

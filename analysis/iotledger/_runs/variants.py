@@ -9,14 +9,16 @@ Each variant is a sweep of one point in a folder of its own, so that a run that 
 from __future__ import annotations
 
 import contextlib
+import os
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, Collection, Mapping, Sequence
 
 from .. import _core
 from .._base.progress import Progress
+from .._store import deletions
 from .._store.folders import OtherResults
-from . import sweeps
+from . import losses, sweeps
 from .scenario import Scenario
 from .sweeps import Plan, SweepError
 
@@ -55,17 +57,29 @@ def make_runs(
     @throws SweepError after all other runs have ended; SweepInterrupted
     """
     with contextlib.ExitStack() as locks:
-        waiting = []
         for plan in plans:
             locks.enter_context(sweeps.locked(plan.out))
-            if sweeps.is_finished(plan):  # its report stays, even if it is of further repetitions
-                continue
-            try:
-                waiting += sweeps.begin(plan, replace=False)
-            except OtherResults:
-                waiting += sweeps.begin(plan, replace=True)
+        # The report of a finished plan stays, even if it is of further repetitions.
+        unfinished = [(plan, _is_other(plan)) for plan in plans if not sweeps.is_finished(plan)]
+        lost = [loss for plan, is_other in unfinished for loss in losses.find(plan, is_other)]
+        deletions.announce(Path(os.path.commonpath([plan.out for plan in plans])), lost)
+        waiting = [task for plan, is_other in unfinished for task in sweeps.begin(plan, is_other)]
         costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
         sweeps.make_runs(Plan(plans[0].out, [], 1, costs), waiting, jobs, executor, progress)
+
+
+def _is_other(plan: Plan) -> bool:
+    """Return whether a plan's folder has the results of another scenario."""
+    try:
+        sweeps.check_folder(plan, replace=False)
+    except OtherResults:
+        return True
+    return False
+
+
+def suggest_retry(error: SweepError) -> str:
+    """Return the end of a warning about further runs in which the machine has failed."""
+    return f"a further run failed ({error.machine_error}); repeat the command to try it again"
 
 
 def find_errors(error: SweepError) -> dict[Path, str]:

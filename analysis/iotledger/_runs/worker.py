@@ -23,6 +23,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, Sequence
 
+from .._base.machine import NO_MEMORY
 from .._store import manifest
 from . import fork_server
 from .worker_task import WorkerTask
@@ -166,7 +167,7 @@ def main() -> int:
         print(error, file=sys.stderr)
         return 1
     except MemoryError:
-        print("this machine does not have enough memory", file=sys.stderr)
+        print(NO_MEMORY, file=sys.stderr)
         return 1
     if not task.parcel:  # only the user's code may have left Python something to do at its exit
         os._exit(0)

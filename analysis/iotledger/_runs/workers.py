@@ -27,6 +27,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Iterable, Iterator, Mapping
 
+from .._base import machine
 from .._base.interrupts import how_ended
 from .._base.places import OWN_PROFILES
 from .._base.traces import Traces
@@ -128,6 +129,12 @@ class Outcome:
     seconds: float  # wall time
     error: str = ""
     traceback: str = ""  # of the user's code, if that has ended the run
+    is_lost: bool = False  # whether its process could not be started or followed, or its files not be stored
+
+    @property
+    def is_of_machine(self) -> bool:
+        """Whether the machine has failed and not the scenario, so that another attempt may succeed."""
+        return self.is_lost or machine.has_caused(self.error)
 
 
 def run_in_process(task: Task) -> Outcome:
@@ -137,8 +144,8 @@ def run_in_process(task: Task) -> Outcome:
     part = folder.with_name(f".{folder.name}.{platform.node()}.{os.getpid()}.part")
     if not task.mark.parent.is_dir():
         return Outcome(task, 0.0, f"{folder.parents[1]}: expected the sweep's output folder under the same "
-                       f"path on every machine, {platform.node()} does not have it")
-    traceback = ""
+                       f"path on every machine, {platform.node()} does not have it", is_lost=True)
+    traceback, is_lost = "", False
     try:
         task.mark.touch()
         shutil.rmtree(part, ignore_errors=True)
@@ -161,10 +168,11 @@ def run_in_process(task: Task) -> Outcome:
             task.log.unlink()
     except OSError as problem:
         error = f"{problem.filename2 or problem.filename or task.folder}: {problem.strerror}"
+        is_lost = True
     finally:
         shutil.rmtree(part, ignore_errors=True)
         task.mark.unlink(missing_ok=True)
-    return Outcome(task, time.monotonic() - began, error, traceback)
+    return Outcome(task, time.monotonic() - began, error, traceback, is_lost)
 
 
 @contextlib.contextmanager

@@ -21,14 +21,14 @@ from .._base.points import yaml_text
 from .._base.progress import Progress, for_caller
 from .._base.refusals import without_place
 from .._base.text import listed, noun, percent
-from .._evaluation import conditions
+from .._evaluation import availability, conditions
 from .._evaluation.answer_figures import Figure
 from .._find.limit_scenario import CRYPTO
 from .._results.result import Result
 from .._runs import run_warnings, sweeps
 from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
-from .._runs.variants import find_errors, make_plan, make_runs
+from .._runs.variants import find_errors, make_plan, make_runs, suggest_retry
 from .._subjects import failures
 from .._trust.trust import Trust
 from .._wording import answer_marks, terminal, trust_focus
@@ -211,6 +211,8 @@ class Study:
                 failed = find_errors(error)
                 if baseline.out in failed:
                     raise
+                if error.machine_error:
+                    warn_caller([f"the study is incomplete: {suggest_retry(error)}"], UserWarning)
             tables = sweeps.execute(baseline)  # its runs are there: this makes the report
             ran = [
                 (variant, plans.get(variant.name), failed.get(out / files.RUNS / variant.name, ""))
@@ -363,7 +365,8 @@ def _check_entry(text: str, scenario: Scenario) -> str:
             f"figure: expected a figure with a numeric value, got '{text}', which is a name"
         )
     asked = scenario.copy().set("answer", [text])
-    for mistake in conditions.find_errors(asked) or conditions.warnings_of(asked):
+    lacks = [lack for lack in availability.find_warnings(asked.core) if lack.key == "answer"]
+    for mistake in conditions.find_errors(asked) or lacks:
         raise ValueError(f"figure: {mistake.message}")
     return term.text
 

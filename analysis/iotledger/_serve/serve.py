@@ -30,7 +30,7 @@ from .._parts.script_objects import Objects
 from .._results import merge
 from .._runs import sweeps
 from .._runs.session import Session
-from .._store import folders, manifest
+from .._store import deletions, folders, manifest
 from .._store.inputs import RECORDING, add_modules
 from . import serve_files
 from .serve_address import ALLOW, LOOPBACK, Address
@@ -275,6 +275,7 @@ def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> s
         recording.exists() or (out / manifest.NAME).exists() or any(out.glob(folders.POINTS))
     ):
         raise folders.OtherResults(errno.EEXIST, "already contains results", str(out))
+    deletions.announce(out, [deletions.Loss(deletions.Reason.SERVED)] * deletions.count_all(out))
     is_new = not recording.exists()
     recording.touch()
     try:

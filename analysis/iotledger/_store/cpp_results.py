@@ -35,6 +35,7 @@ FORMAT = 1  # of a record
 SWEEP_FIELDS = {"sweep", "scenario", "firstRun", "repetitions", "points"}
 RUN_FIELDS = {"sweep", "scenario", "run", "profileDigests", "files"}
 PROGRAM = "C++"  # the version of the program, in the manifests that are made from records
+POINTS = "[0-9][0-9][0-9][0-9]*"  # folders of a sweep's points
 RUN_FOLDER = re.compile("run([0-9]+)")
 FIRST_TABLE = "events.csv"  # every run of every release has it
 RECORDED_TABLE = "nodes.csv"  # every run of a release that writes records has it
@@ -280,7 +281,7 @@ def _read_unrecorded(folder: Path) -> CppResult | None:
         for run in _unrecorded_runs(folder.resolve().parent):
             if run.folder == folder.resolve():
                 return _of_run(Run(folder, run.record))
-    places = [folder, *sorted(folder.glob("[0-9][0-9][0-9][0-9]*"))]
+    places = [folder, *sorted(folder.glob(POINTS))]
     points = {place: runs for place in places if (runs := _unrecorded_runs(place))}
     if not points:
         return None
@@ -296,7 +297,9 @@ def _read_unrecorded(folder: Path) -> CppResult | None:
 
 
 def explain_missing(folder: Path) -> str:
-    """Return why the tables in a folder without a manifest are no result; empty without tables."""
+    """Return why the files in a folder without a manifest are no result; empty without any."""
+    if (folder / "scenario.yaml").is_file() and any(folder.glob(f"{POINTS}/scenario.yaml")):
+        return "; its command is still running, or was interrupted: repeat the command to resume"
     if not (folder / FIRST_TABLE).is_file():
         return ""
     return (

@@ -9,7 +9,6 @@ Results of another scenario are replaced only if that was asked for. Files of ot
 from __future__ import annotations
 
 import contextlib
-import copy
 import errno
 import json
 import shutil
@@ -18,14 +17,14 @@ from typing import Any, Collection, Iterable, Mapping, Sequence
 
 import yaml
 
-from .._base.points import ASKING_LINES, expand, yaml_text, yaml_value
+from .._base.points import yaml_text, yaml_value
 from .._base.traces import Traces
-from . import cpp_results, manifest, point_defaults, relocation, stored
+from . import cpp_results, deletions, manifest, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
 from .mentions import json_text
 from .stored import Difference, Pairs
 
-POINTS = "[0-9][0-9][0-9][0-9]*"  # folders of a sweep's points
+POINTS = cpp_results.POINTS
 LONGEST = 60  # characters of a value in a message
 UNFINISHED = "unfinished"  # the folder with the result of a sweep that has not ended
 EXPERIMENTS = "advice"  # the folder with a sweep named KEY=VALUE for each key that the advice has tried
@@ -45,24 +44,36 @@ def check_same(folder: Path, scenario_yaml: str, run: int | None = None, inputs:
     inputs = inputs or Inputs(scenario_yaml)
     if inputs.would_replace_recording(folder):
         raise OtherResults(errno.EEXIST, f"has another {RECORDING}", str(folder))
-    facts = _facts_of(folder)
-    if facts is None:
-        return {}
-    if facts.get("run") != run:
-        found = Difference({"run": (facts.get("run"), run)})
-    else:
-        found = _compare(folder, facts, scenario_yaml, inputs)
+    found = compare(folder, scenario_yaml, run, inputs)
     _refuse_other(folder, found)
     return found.defaults
+
+
+def compare(folder: Path, scenario_yaml: str, run: int | None, inputs: Inputs) -> Difference:
+    """Compares the finished results in a folder, if it has any, with a scenario. Arguments as in `check_same`."""
+    facts = facts_of(folder)
+    if facts is None:
+        return Difference()
+    if facts.get("run") != run:
+        return Difference({"run": (facts.get("run"), run)})
+    return _compare(folder, facts, scenario_yaml, inputs)
 
 
 def _refuse_other(folder: Path, found: Difference) -> None:
     """@throws OtherResults if a difference makes the results in a folder those of another scenario"""
     if found.said:
-        key = next(iter(found.said))
-        more = ", and more" if len(found.said) > 1 else ""
-        raise OtherResults(errno.EEXIST, "has the results of another scenario "
-                           f"({describe({key: found.said[key]})}{more})", str(folder))
+        raise OtherResults(errno.EEXIST, f"has the results of another scenario{describe_first(found.said)}", str(folder))
+
+
+def describe_first(said: Pairs) -> str:
+    """The first of some differences in parentheses, after a space; nothing if there is none."""
+    more = ", and more" if len(said) > 1 else ""
+    return next((f" ({describe({key: pair})}{more})" for key, pair in said.items()), "")
+
+
+def describe_difference(folder: Path, inputs: Inputs) -> str:
+    """What `describe_first` says if a folder has the results of another scenario."""
+    return describe_first(compare(folder, inputs.scenario_yaml, None, inputs).said)
 
 
 def has_results_of(folder: Path, inputs: Inputs) -> bool:
@@ -71,7 +82,7 @@ def has_results_of(folder: Path, inputs: Inputs) -> bool:
         check_same(folder, inputs.scenario_yaml, inputs=inputs)
     except OtherResults:
         return False
-    return _facts_of(folder) is not None
+    return facts_of(folder) is not None
 
 
 def compare_runs(runs: Iterable[Path], scenario_yaml: str, inputs: Inputs) -> Difference | None:
@@ -83,19 +94,20 @@ def compare_runs(runs: Iterable[Path], scenario_yaml: str, inputs: Inputs) -> Di
 
 
 def check_points(folder: Path, points: Mapping[str, str], inputs: Inputs) -> None:
-    """Refuses a sweep's folder in which some points have runs of other scenarios. Arguments as in `check_stages`."""
+    """Refuses a sweep's folder in which some points have runs of other scenarios. Arguments as in `find_other_stages`."""
     for name, scenario_yaml in points.items():
         if found := compare_runs(sorted((folder / name).glob("run*")), scenario_yaml, inputs):
             _refuse_other(folder / name, found)
 
 
-def check_stages(folder: Path, points: Mapping[str, str], inputs: Inputs, replace: bool) -> None:
+def find_other_stages(folder: Path, points: Mapping[str, str], inputs: Inputs, replace: bool) -> list[Path]:
     """Refuses a folder in which the stages of some points have runs of other scenarios.
 
     @param points resolved scenarios, by the names of their folders
-    @param replace whether to remove those stages instead, and those of any other points
+    @param replace whether to return those stages instead, and those of any other points
     @throws OtherResults
     """
+    others: list[Path] = []
     stages: dict[str, list[Path]] = {}
     for stage in (folder / STAGES).glob(f"{POINTS}-x[0-9]*"):
         stages.setdefault(stage.name.rpartition("-x")[0], []).append(stage)
@@ -107,10 +119,16 @@ def check_stages(folder: Path, points: Mapping[str, str], inputs: Inputs, replac
                 continue
             if not replace:
                 _refuse_other(folder, found)
-        for stage in of_point if replace else ():
-            remove_points(stage, {})
-            Inputs("").remove_older(stage)
-            _remove_empty(stage)
+        others += of_point if replace else ()
+    return others
+
+
+def remove_stages(folder: Path, stages: Iterable[Path]) -> None:
+    """Removes some stages of a result."""
+    for stage in stages:
+        remove_points(stage, {})
+        Inputs("").remove_older(stage)
+        _remove_empty(stage)
     _remove_empty(folder / STAGES)
 
 
@@ -144,70 +162,12 @@ def has_run(folder: Path, scenario_yaml: str, inputs: Inputs, run: int, traces: 
     return False
 
 
-def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
-    """The scenario with which a sweep goes on as it began, whatever defaults have changed since.
-
-    @param scenario compiled, as `iotledger._core.Scenario`
-    @return that, and what it has otherwise, there and here
-    """
-    if not (folder / "scenario.yaml").is_file():
-        return _with_defaults_of_stages(folder, scenario)
-    with contextlib.suppress(OtherResults):
-        inputs = Inputs(scenario.to_yaml())
-        try:
-            changed = check_same(folder, inputs.scenario_yaml, inputs=inputs)
-        except OtherResults:
-            former, changed = stored.with_former_broker(scenario, (_facts_of(folder) or {}).get("written"))
-            changed.update(check_same(folder, former.to_yaml(), inputs=Inputs(former.to_yaml())))
-        text = (folder / "scenario.yaml").read_text(encoding="utf-8") if changed else ""
-        text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
-        if text and stored.read_today(text) is not None:
-            text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(scenario.to_yaml()))
-            varying = _vary_by_point(folder, changed)  # each point chooses these for itself, as it did then
-            whole = yaml_value(text)
-            kept = _without(point_defaults.leave_out(whole, None, inputs.scenario_yaml), varying)
-            text = text if kept == whole else yaml_text(kept)
-            changed = {key: pair for key, pair in changed.items() if key not in varying}
-            older = type(scenario).parse(text, str(folder / "scenario.yaml"))
-            older.set(stored.FORMAT, scenario.get(stored.FORMAT))
-            return older, changed
-    return scenario, {}
-
-
-def _with_defaults_of_stages(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
-    """Return what `with_older_defaults` does, for a study that 1.1.0 left with nothing but the runs of its stages."""
-    if not (folder / STAGES).is_dir():
-        return scenario, {}
-    first = expand(scenario)[0]
-    runs = sorted((folder / STAGES / f"{first.folder}-x1" / first.folder).glob("run*"))
-    found = compare_runs(runs, scenario.at_point(first.values).to_yaml(), Inputs(scenario.to_yaml()))
-    if not found or found.said or not found.defaults:
-        return scenario, {}
-    older = copy.copy(scenario)
-    for key, (there, _) in found.defaults.items():
-        older.set(key, yaml_text(there))
-    return older, found.defaults
-
-
-def _vary_by_point(folder: Path, keys: Iterable[str]) -> set[str]:
-    """Return those of the dotted keys whose values differ between the points of a stored sweep."""
-    points = [dict(stored.flat(read_scenario(path.parent))) for path in folder.glob(f"{POINTS}/scenario.yaml")]
-    return {key for key in keys if any(point.get(key) != points[0].get(key) for point in points)}
-
-
-def _without(tree: Any, keys: Collection[str], prefix: str = "") -> Any:
-    """Return a tree without some dotted keys."""
-    if not isinstance(tree, dict):
-        return tree
-    return {key: _without(value, keys, f"{prefix}{key}.") for key, value in tree.items() if prefix + key not in keys}
-
-
 def describe(changed: Pairs) -> str:
     """Keys whose defaults have changed, for a message."""
     return ", ".join(f"{key}: {_text(there)} there, {_text(here)} here" for key, (there, here) in changed.items())
 
 
-def _facts_of(folder: Path) -> dict[str, Any] | None:
+def facts_of(folder: Path) -> dict[str, Any] | None:
     """The scenario that the results in a folder were made from, as a manifest has it; none if nothing is
     finished."""
     if facts := cpp_results.facts_of(folder):
@@ -285,9 +245,11 @@ def remove_points(folder: Path, planned: Mapping[str, int]) -> None:
 
 def remove_experiments(folder: Path, keep: Collection[Path] = ()) -> None:
     """Removes the further runs of a result's advice, but for those in some folders. Other files stay."""
-    for scenario in list((folder / EXPERIMENTS).glob("*=*/0001/scenario.yaml")):
-        if scenario.parents[1] not in keep:
-            shutil.rmtree(scenario.parents[1], ignore_errors=True)
+    experiments = {path.parents[1] for path in (folder / EXPERIMENTS).glob("*=*/0001/scenario.yaml")}.difference(keep)
+    count = sum(len(deletions.list_runs(experiment)) for experiment in experiments)
+    deletions.announce(folder / EXPERIMENTS, [deletions.Loss(deletions.Reason.FORMER_ADVICE)] * count)
+    for experiment in experiments:
+        shutil.rmtree(experiment, ignore_errors=True)
     _remove_empty(folder / EXPERIMENTS)
 
 

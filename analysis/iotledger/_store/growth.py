@@ -3,19 +3,25 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Finds the points of a stored sweep among those of a larger one, and gives them their new folders.
 
-A point is known by the text of its stored scenario. Its number and its label can change.
+A point is known by the text of its stored scenario, or else by what that text says today. Its
+number and its label can change.
 """
 
 from __future__ import annotations
 
+import contextlib
+import json
 from pathlib import Path
-from typing import Mapping, Sequence
+from typing import Any, Collection, Iterable, Iterator, Mapping, Sequence
+
+import yaml
 
 from .._base import interrupts
-from .._base.points import Point
-from . import manifest
+from .._base.points import ASKING, Point
+from . import manifest, relocation
 from .folders import POINTS, compare_runs, read_scenario
 from .inputs import STAGES, Inputs
+from .stored import FORMAT, read_today, settings_in
 
 ASIDE = "0000."  # starts a folder's name while another one takes its place
 
@@ -39,7 +45,7 @@ def is_extended_by(
     if _has_deleted_runs(folder):  # the merged tables are their only copy
         return False
     asked = (stored.get("sweep") or {}).get("repetitions", 1)  # `precision` may have made more
-    matches = match(folder, points)
+    matches = _match_all(folder, points, resolved, inputs)
     if min(asked, max(last_runs.values())) > repetitions or last_runs.keys() - matches.keys():
         return False
     for old, new in matches.items():  # a stored scenario does not tell two modules of a name apart
@@ -64,13 +70,67 @@ def match(folder: Path, points: Sequence[Point]) -> dict[str, str]:
     return matches
 
 
-def find_moves(folder: Path, points: Sequence[Point]) -> dict[str, str]:
+def match_runs(
+    folder: Path, resolved: Mapping[str, str], inputs: Inputs, known: Collection[str] = ()
+) -> dict[str, str]:
+    """Return what `match` does, for the points with runs, in whatever words a release stored them.
+
+    @param resolved, inputs as `is_extended_by` has them
+    @param known the stored points to leave out
+    """
+    names = [name for name in _list_points(folder) if name not in known]
+    free: dict[str, list[str]] = {}  # by `_identify`
+    file_sets: dict[str, relocation.Files] = {}  # there are several if a file is swept
+    for new, scenario_yaml in resolved.items() if names else ():
+        free.setdefault(_identify(settings_in(scenario_yaml)), []).append(new)
+        files = inputs.of(scenario_yaml)
+        file_sets[repr([file.resolved for file in files.values()])] = files
+    matches = {}
+    for name in names:
+        for settings in _read_point(_locate_written(folder, name), file_sets.values()):
+            if candidates := free.get(_identify(settings)):
+                matches[name] = name if name in candidates else candidates[0]
+                candidates.remove(matches[name])
+                break
+    return matches
+
+
+def _read_point(point: Path, file_sets: Iterable[relocation.Files]) -> Iterator[Mapping[str, Any]]:
+    """Yield the settings of a stored point that has runs, as read with each of today's files."""
+    if not any(point.glob(f"run*/{manifest.NAME}")):
+        return
+    with contextlib.suppress(ValueError, yaml.YAMLError):  # it is damaged
+        text = (point / "scenario.yaml").read_text(encoding="utf-8")
+        for files in file_sets:
+            yield read_today(relocation.resolve(text, point.parent, files, {})) or {}
+
+
+def _identify(settings: Mapping[str, Any]) -> str:
+    """Return a text that is the same for scenarios that give the same runs."""
+    deciding = {key: value for key, value in settings.items() if key not in (FORMAT, *ASKING)}
+    return json.dumps(deciding, sort_keys=True)
+
+
+def _match_all(
+    folder: Path, points: Sequence[Point], resolved: Mapping[str, str], inputs: Inputs
+) -> dict[str, str]:
+    matches = match(folder, points)
+    free = {point.folder for point in points}.difference(matches.values())
+    unmatched = {name: text for name, text in resolved.items() if name in free}
+    return matches | match_runs(folder, unmatched, inputs, matches) if unmatched else matches
+
+
+def find_moves(
+    folder: Path, points: Sequence[Point], resolved: Mapping[str, str], inputs: Inputs
+) -> dict[str, str]:
     """Return the new name of each stored point that has another folder among some points.
 
-    Another release may have stored a scenario in other words. Such a point is known by its label,
-    and its runs have yet to be compared with the scenario.
+    A point that had other defaults is known by its label, and its runs have yet to be compared
+    with the scenario.
+
+    @param resolved, inputs as `is_extended_by` has them
     """
-    names = match(folder, points)
+    names = _match_all(folder, points, resolved, inputs)
     present = {path.name for path in folder.glob(POINTS) if path.is_dir()}
     planned = {point.folder for point in points}
     by_label = {_label(name): name for name in sorted(present - planned - names.keys())}

@@ -23,7 +23,7 @@ from .._base.frames import condensed, extended, joined, places, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
 from .._base.text import listed, setting
 from .._figures.marks import Marks
-from .._store import description, manifest, old_results, parquet, records
+from .._store import description, manifest, old_results, parquet, records, row_digests
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
 from .events import LOAD_BEGAN
@@ -83,6 +83,15 @@ class Tables:
         path = self._path(name)
         with interrupts.undisguised(), open(path, "rb") if path.suffix == ".csv" else parquet.as_csv(path) as file:
             yield file
+
+    def size(self, name: str) -> int:
+        """The size of a table's file [B]."""
+        return self._path(name).stat().st_size
+
+    def digest_runs(self, name: str) -> dict[tuple[int, int], bytes]:
+        """A digest of all rows of a merged table, for each point and run that has any."""
+        with self._open(name) as file:
+            return row_digests.digest_runs(file)
 
     @cached_property
     def runs(self) -> dict[int, list[int]]:

@@ -19,7 +19,7 @@ from .._base.text import listed
 from .._evaluation import conditions
 from .._evaluation.answer_figures import Figure, Reader
 from .._evaluation.conditions import check
-from .._judging import ranking, selection
+from .._judging import flat_keys, ranking, selection
 from .._judging.judgment import Judgment, Verdict, judge
 from .._judging.ranking import Chosen
 from .._subjects import failures, idle, offline, transactions
@@ -93,6 +93,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         main = selection.most_affected(competing, marked)
     winners: list[int] = []
     told: set[str] = set()
+    flat = flat_keys.find(tables, figures, judgments)
     if places.axes:
         chosen = None
         if heading.choice:
@@ -109,7 +110,10 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         condition = " and ".join(filter(None, [requirement, "the check" if violations else ""]))
         condition = "" if tables.unfinished else condition
         shown = _lead_entries(main, entries)
-        sentences = _write_sweep(chosen, losses, shown, condition, judgments, regions, tables)
+        effective = Regions(tables, places, flat)
+        sentences = _write_sweep(chosen, losses, shown, condition, judgments, effective, tables)
+        if flat:
+            sentences.insert(0, sweep_sentences.describe_flat(flat))
         warnings += sweep_sentences.explain_failure(judgments, main, places, tables)
         warnings += sweep_sentences.write_notes(judgments, tables)
         entries += selection.read_required(reader, clauses, figures)
@@ -191,6 +195,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         chosen=winners,
         brief_failures=[brief for _, brief in failure_lines],
         advice=limit.advice,
+        flat_keys=[axis.key for axis in flat],
     )
 
 

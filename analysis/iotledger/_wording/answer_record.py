@@ -112,6 +112,8 @@ class Answer:
     """What further runs gave, each with one key relieved. None if none were made."""
     brief_failures: Sequence[str] = field(default=(), repr=False)
     """The lines of `failures` without the affected nodes."""
+    flat_keys: Sequence[str] = field(default=(), repr=False)
+    """The swept keys that changed no recorded outcome, at any value of the other keys."""
 
     @property
     def best(self) -> list[int]:
@@ -199,6 +201,7 @@ class Answer:
             "not_simulated": list(self.not_simulated),
             "choice": self.choice or None,
             "advice": self.advice.to_dict() if self.advice else None,
+            "flat_keys": list(self.flat_keys),
         }
 
     def _repr_html_(self) -> str:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import copy
 import itertools
 import math
 import re
@@ -75,6 +76,12 @@ class Places:
             for axis in range(len(tables.keys))
             if len({texts[axis] for texts in self._texts.values()}) > 1
         ]
+
+    def with_axes(self, axes: Iterable[int]) -> Places:
+        """Return a copy that names the points by only some of the swept keys."""
+        narrowed = copy.copy(self)
+        narrowed.axes = list(axes)
+        return narrowed
 
     def one(self, point: int, axes: Iterable[int] | None = None) -> str:
         """`10 devices and delay 5ms`."""

@@ -107,7 +107,7 @@ def _describe_winners(chosen: Chosen, contest: Contest, regions: Regions) -> str
     value = describe_with_failures(figure, best)
     equals = find_equals(figure, best, contest.winners)
     if len(equals) == len(contest.rivals):
-        return f"{value}, at every point"
+        return f"{value}, in a tie" if regions.is_flat else f"{value}, at every point"
     name = places.some(equals)
     if not name:
         name, equals = places.one(best), [best]

@@ -18,10 +18,21 @@ MOST_DESIGNS = 4  # whose ranges one sentence names
 class Regions:
     """Names sets of points of one sweep."""
 
-    def __init__(self, tables: Tables, places: Places):
+    def __init__(self, tables: Tables, places: Places, flat: Sequence[Axis] = ()):
+        """@param flat the keys that changed nothing, which the words then leave out"""
         self.places = places
         self.points = list(tables.runs)
         self.axes = axes_of(tables.points)
+        self.is_flat = len(flat) == len(self.axes)  # whether no swept key changed anything
+        if flat and not self.is_flat:
+            self.axes = [axis for axis in self.axes if axis not in flat]
+            self.places = places.with_axes([axis.place for axis in self.axes])
+
+    def locate(self, clause: str, points: Collection[int]) -> str:
+        """Return a clause with the points at which it holds, unless no swept key matters."""
+        if self.is_flat and len(points) == len(self.points):
+            return clause
+        return f"{clause} {self.where(points)}"
 
     def where(self, points: Collection[int]) -> str:
         """Return words for exactly these points, or else for their number."""

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 from typing import Iterator, Mapping, Sequence
 
+from .._base.text import listed
 from .._evaluation import evaluator
 from .._evaluation.answer_figures import Figure
 from .._judging import ranking
+from .._judging.axes import Axis
 from .._judging.gate import Check
 from .._judging.judgment import Judgment, Verdict, having
 from .._subjects.tables import Tables
@@ -42,7 +44,7 @@ def write(
     ranges = [describe_range(figure, overloaded, regions) for figure in figures]
     clauses = [choice]
     if len(overloaded) == len(judgments):
-        clauses.append("it is overloaded at every point")
+        clauses.append(regions.locate("it is overloaded", overloaded))
     if loss:
         clauses.append(describe_range(loss, overloaded, regions))
     if not choice:
@@ -52,8 +54,15 @@ def write(
     if 0 < len(overloaded) < len(judgments):
         clauses.append(f"it is overloaded {regions.where(overloaded)}")
     clauses = list(filter(None, clauses))
-    further = [f"a resource is saturated {regions.where(saturated)}"] if saturated else []
+    further = [regions.locate("a resource is saturated", saturated)] if saturated else []
     return clauses + [*further, *ranges[1:]][: max(FEWEST_SENTENCES - len(clauses), 0)]
+
+
+def describe_flat(flat: Sequence[Axis]) -> str:
+    """Return the sentence on the swept keys that changed nothing."""
+    keys = listed([axis.key for axis in flat])
+    whose = "its" if len(flat) == 1 else "their"
+    return f"Sweeping {keys} changed nothing: the outcomes are identical for all {whose} values."
 
 
 def explain_failure(
@@ -109,7 +118,7 @@ def describe_range(figure: Figure, overloaded: Sequence[int], regions: Regions) 
     low, high = points[0], points[-1]
     if values[low] == values[high]:
         value = "infinite" if low in figure.unended else tell(figure, *points)
-        return f"{scope}the {figure.wording} is {value} {regions.where(points)}"
+        return regions.locate(f"{scope}the {figure.wording} is {value}", points)
     subject = f"{scope}the {figure.label}"
 
     def at(point: int, name: str = "") -> str:
@@ -140,8 +149,7 @@ def _describe_names(figure: Figure, regions: Regions) -> str:
         groups.setdefault(figure.names[point], []).append(point)
     first, *others = groups.values()
     return "; ".join(
-        f"{tell_name(figure, points[0])} {regions.where(points)}"
-        for points in (first, *others[-1:])
+        regions.locate(tell_name(figure, points[0]), points) for points in (first, *others[-1:])
     )
 
 

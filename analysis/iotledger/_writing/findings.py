@@ -17,7 +17,7 @@ from .. import _core
 from .._base.blame import OURS, is_blamed
 from .._base.points import Point, expand
 from .._core import Code, Diagnostic
-from .._evaluation import conditions
+from .._evaluation import availability, conditions
 from .._parts import own_code
 from .._parts.script_objects import Objects
 from .._results import merge
@@ -75,6 +75,7 @@ def check(path: str, read: Callable[[], _core.Scenario] | None = None) -> Findin
     if errors:
         return Findings(_in_order(errors, path), _in_order(scenario.diagnostics, path))
     warnings = [*scenario.diagnostics, *conditions.warnings_of(scenario)]
+    warnings += availability.find_warnings(scenario)
     return Findings([], _in_order(warnings, path), True, scenario, points)
 
 

@@ -168,7 +168,7 @@ def _fault_of_label(result: il.Result, scenario: il.Scenario, figure: Figure) ->
         conditions._check_clause(clause, scenario.core)
     except ValueError as error:
         return f"a printed figure is no condition: {text}: {error}"
-    if unknown := conditions._not_applicable(clause.term, scenario.core):
+    if unknown := conditions.not_applicable(clause.term, scenario.core):
         return f"a printed figure is no condition: {text}: {unknown}"
     if not math.isclose(clause.bound, value, rel_tol=PRINTED):
         return f"a printed value is read as another: {text} is {clause.bound}, and not {value}"

@@ -1,0 +1,130 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Gives a scenario the defaults with which its stored sweep began, for --keep."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Collection, Iterable
+
+from .._base.points import ASKING_LINES, expand, yaml_text, yaml_value
+from .._base.scenario_error import ScenarioError
+from . import folders, growth, point_defaults, relocation, stored
+from .inputs import STAGES, Inputs
+from .stored import Difference, Pairs
+
+if TYPE_CHECKING:
+    from .. import _core
+
+SWEEP = "sweep"
+
+
+def apply(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs]:
+    """Return the scenario with which a sweep goes on, and its former defaults, there and here.
+
+    The scenario may have other points than the stored one. It stays as it is unless one of them
+    then has finished runs.
+    """
+    if not (folder / "scenario.yaml").is_file():
+        return _apply_from_stages(folder, scenario)
+    inputs = Inputs(scenario.to_yaml())
+    found = _compare(folder, scenario, inputs)
+    if not found.defaults or inputs.would_replace_recording(folder):
+        return scenario, {}
+    text = (folder / "scenario.yaml").read_text(encoding="utf-8")
+    text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
+    if stored.read_today(text) is None:
+        return scenario, {}
+    text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(inputs.scenario_yaml))
+    # Each point chooses these for itself, as it did then.
+    varying = _vary_by_point(folder, found.defaults)
+    whole = yaml_value(text)
+    kept = _without(point_defaults.leave_out(whole, None, inputs.scenario_yaml), varying)
+    with contextlib.suppress(ScenarioError):  # a former default does not fit today's changes
+        if found.said:
+            kept = _with_changes(kept, yaml_value(inputs.scenario_yaml), found.said)
+        text = text if kept == whole else yaml_text(kept)
+        older = type(scenario).parse(text, str(folder / "scenario.yaml"))
+        older.set(stored.FORMAT, scenario.get(stored.FORMAT))
+        if found.said:
+            older.set(f"{SWEEP}.repetitions", str(scenario.repetitions))
+        if not found.said or _shares_runs(folder, older):
+            return older, {key: pair for key, pair in found.defaults.items() if key not in varying}
+    return scenario, {}
+
+
+def would_help(folder: Path, scenario_yaml: str) -> bool:
+    """Return whether a scenario differs from a folder's only in defaults and in its sweep."""
+    found = folders.compare(folder, scenario_yaml, None, Inputs(scenario_yaml))
+    return bool(found.defaults) and all(key.partition(".")[0] == SWEEP for key in found.said)
+
+
+def _compare(folder: Path, scenario: _core.Scenario, inputs: Inputs) -> Difference:
+    """Compare a folder with a scenario, whose mosquitto.conf may have been read otherwise then."""
+    found = folders.compare(folder, inputs.scenario_yaml, None, inputs)
+    if not found.said:
+        return found
+    written = (folders.facts_of(folder) or {}).get("written")
+    former, changed = stored.with_former_broker(scenario, written)
+    if not changed:
+        return found
+    other = folders.compare(folder, former.to_yaml(), None, Inputs(former.to_yaml()))
+    is_closer = len(other.said) < len(found.said)
+    return Difference(other.said, {**changed, **other.defaults}) if is_closer else found
+
+
+def _with_changes(there: Any, here: Any, keys: Collection[str], name: str = "") -> Any:
+    """Return a stored tree with today's sweep, and with today's values of some dotted keys."""
+    if name == SWEEP or name in keys:
+        return here
+    if not any(key.startswith(f"{name}.") or not name for key in keys):
+        return there
+    old, new = (tree if isinstance(tree, dict) else {} for tree in (there, here))
+    merged = {
+        key: _with_changes(old.get(key), new.get(key), keys, f"{name}.{key}" if name else key)
+        for key in {**old, **new}
+    }
+    return {key: value for key, value in merged.items() if value is not None} or here
+
+
+def _shares_runs(folder: Path, scenario: _core.Scenario) -> bool:
+    """Return whether a point of a scenario has finished runs in a folder."""
+    resolved = {point.folder: point.yaml for point in expand(scenario)}
+    return bool(growth.match_runs(folder, resolved, Inputs(scenario.to_yaml(), resolved.values())))
+
+
+def _apply_from_stages(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs]:
+    """Return what `apply` does, for a study that 1.1.0 left with only the runs of its stages."""
+    if not (folder / STAGES).is_dir():
+        return scenario, {}
+    first = expand(scenario)[0]
+    runs = sorted((folder / STAGES / f"{first.folder}-x1" / first.folder).glob("run*"))
+    point_yaml = scenario.at_point(dict(first.values)).to_yaml()
+    found = folders.compare_runs(runs, point_yaml, Inputs(scenario.to_yaml()))
+    if not found or found.said or not found.defaults:
+        return scenario, {}
+    older = copy.copy(scenario)
+    for key, (there, _) in found.defaults.items():
+        older.set(key, yaml_text(there))
+    return older, found.defaults
+
+
+def _vary_by_point(folder: Path, keys: Iterable[str]) -> set[str]:
+    """Return those of the dotted keys whose values differ between the points of a stored sweep."""
+    paths = folder.glob(f"{folders.POINTS}/scenario.yaml")
+    points = [dict(stored.flat(folders.read_scenario(path.parent))) for path in paths]
+    return {key for key in keys if any(point.get(key) != points[0].get(key) for point in points)}
+
+
+def _without(tree: Any, keys: Collection[str], prefix: str = "") -> Any:
+    """Return a tree without some dotted keys."""
+    if not isinstance(tree, dict):
+        return tree
+    return {
+        key: _without(value, keys, f"{prefix}{key}.")
+        for key, value in tree.items()
+        if prefix + key not in keys
+    }
