@@ -7,6 +7,7 @@ import csv
 import io
 import json
 import random
+import re
 import shutil
 
 import pytest
@@ -38,14 +39,22 @@ AUTHENTICATION = {
     "crypto": {"operations": {"puf": "1ms"}},
     "authentication": {"parties": {"sensor": 3, "server": 1}, "schemes": {"ours": STEPS}},
 }
-ROUND = {"label": "create", "operation": "CreateAsset", "txNumber": 8}
+PACE = {"type": "fixed-rate", "opts": {"tps": 20}}
+ROUND = {"label": "create", "operation": "CreateAsset", "txNumber": 8, "rateControl": PACE}
 FABRIC = {
     "network": {"fidelity": "message"},
     "fabric": {"BatchTimeout": "200ms"},
     "workload": {"rounds": [ROUND]},
 }
 VERIFICATION = {"network": {"fidelity": "message"}, "keyVerification": {"devices": 3, "rounds": 2}}
-PLATFORM = {"network": {"fidelity": "message"}, "platform": {"duration": "3s"}}
+PLATFORM = {
+    "network": {"fidelity": "message"},
+    "platform": {
+        "duration": "3s",
+        "providers": [{"count": 1, "services": "lock"}],
+        "applications": [{"count": 1, "service": "lock", "interval": "1s"}],
+    },
+}
 
 
 def test_the_answer_begins_with_a_key_that_every_group_overrides(tmp_path):
@@ -71,7 +80,7 @@ def test_the_answer_begins_with_a_key_that_every_group_overrides(tmp_path):
     "scenario, key, values",
     [
         (FABRIC, "network.trunk.delay", ["1ms", "200ms"]),
-        (AUTHENTICATION, QOS, [0, 2]),
+        ({**AUTHENTICATION, "mqtt": {"packetCost": "1ms"}}, QOS, [0, 2]),
         (VERIFICATION, "keyVerification.verificationTimeout", ["1min", "2min"]),
         (PLATFORM, "network.link.queue", [1000, 2000]),
     ],
@@ -81,7 +90,9 @@ def test_of_two_keys_only_the_flat_one_is_named(scenario, key, values):
 
     assert answer.flat_keys == [key]
     assert answer.sentences[0].startswith(f"Sweeping {key} changed nothing")
-    assert key.rpartition(".")[2] + " " + str(values[0]) not in answer.sentences[1]
+    assert re.search(
+        r" with (link.)?delay 1ms to \S+ m?s with (link.)?delay 9ms", answer.sentences[1]
+    )
 
 
 @pytest.mark.long
@@ -118,7 +129,7 @@ def test_conditions_choices_and_precision_keep_the_first_sentence(keys, delays):
 @pytest.mark.parametrize(
     "key, values",
     [
-        ("hosts.publisher.power.idle", ["1mW", "2mW"]),
+        ("hosts.publisher.power", [{"idle": idle, "busy": "1W"} for idle in ("1mW", "2mW")]),
         ("hosts.subscriber.background.memory", ["1MB", "2MB"]),
         ("results.warmUp", ["0s", "2s"]),
     ],
@@ -134,9 +145,9 @@ def test_a_key_that_leaves_the_latency_alone_may_change_something_else(key, valu
 
 @pytest.mark.long
 def test_a_recorded_text_is_an_outcome():
-    async def meter(node):
+    async def meter(node, used, unused):
         await node.publish("meter", "1", qos=1)
-        node.record(note=f'a "line"\n1,{node.parameters["used"]}')
+        node.record(note=f'a "line"\n1,{used}')
 
     group = {"program": meter, "parameters": {"used": "a", "unused": 1}}
     scenario = {"network": {"fidelity": "message"}, "devices": {"duration": "2s", "meter": group}}

@@ -182,7 +182,7 @@ def test_an_edited_program_is_the_reason(tmp_path, quick):
 
 
 @pytest.mark.long
-def test_further_runs_are_counted_too(tmp_path, quick):
+def test_further_runs_are_counted_too(tmp_path):
     def study(scenario):
         il.sensitivity(scenario, vary=DELAY, repetitions=1, out=tmp_path / "study")
 

@@ -45,6 +45,9 @@ def list_warned(scenario, **keys):
         (TELEMETRY, "orderer cpu"),
         (TELEMETRY, "peer.sent"),
         (TELEMETRY, "disk"),
+        (TELEMETRY, "anchor latency"),
+        (TELEMETRY, "provider loss"),
+        (TELEMETRY, "chaincode.cpu_time"),
         (TELEMETRY, "battery life"),
         (TELEMETRY, "slowest stage of create"),
         (AUTHENTICATION, "telemetry loss"),
@@ -68,11 +71,15 @@ def test_an_entry_that_one_point_has_gets_no_warning():
 
 
 def test_check_run_and_python_warn_once_and_before_the_runs(tmp_path, monkeypatch, quick):
-    scenario = {**TELEMETRY, "best": "lowest orderer cpu", "sweep": {"seed": [1, 2]}}
+    scenario = {
+        **TELEMETRY,
+        "best": "lowest orderer cpu",
+        "sweep": {"traffic.duration": ["1s", "2s"]},
+    }
     path = tmp_path / "asked.yaml"
     path.write_text(yaml.safe_dump(scenario), encoding="utf-8")
     (line,) = il.Scenario.load(path).warnings
-    assert line.startswith(f"{path}:1: best: lowest orderer cpu".replace("lowest ", ""))
+    assert line.startswith(f"{path}:1: best: orderer cpu: expected a node, or the role broker, ")
 
     assert call("check", path, cwd=tmp_path)[1:] == (f"warning: {line}\n", 0)
     with pytest.warns(il.ScenarioWarning) as caught:
@@ -93,7 +100,12 @@ def list_entries(result):
     names |= {name.split(".", steps)[-1] for name in names for steps in (1, 2)}
     names |= {name for _, definition in definitions.declared() for name in definition.names}
     subjects = {"", *conditions.OTHER_FLOWS, *(name.partition(".")[0] for name in names)}
-    subjects |= {*result.load["role"], *result.load["node"], *result.resources["node"]}
+    subjects |= {
+        *result.load["role"],
+        *result.load["node"],
+        *result.resources["node"],
+        *result.resources["role"],
+    }
     quantities = [*definitions.GENERAL, *definitions.NAMING]
     names |= {f"{quantity} of {subject}" for quantity in quantities for subject in subjects}
     return sorted(name.removesuffix(" of ") for name in names if "<" not in name)
@@ -120,7 +132,7 @@ def test_no_entry_that_a_run_has_is_warned_of(scenario):
             warned.add(entry)
 
     assert len(measured) > 40 and len(warned) > 40
-    assert not measured & warned
+    assert measured & warned == set()
 
 
 @pytest.mark.long

@@ -84,6 +84,12 @@ class Definition:
         is_whole = self.matches(ending) and "<cause>" not in self.name
         return is_whole or any(_may_end(name, ending) for name in self.names)
 
+    def find_role(self, ending: str) -> str:
+        """Return the role that the end of one of its names has; empty if it has none."""
+        fixed = {*re.findall(r"[\w-]+", self.name), *sum(CHOICES.values(), ())}
+        steps = ending.split(".") if "<role>" in self.name else []
+        return next((step for step in steps if step.lower() not in fixed), "")
+
     def label_of(self, name: str) -> str:
         """Return what sentences call the quantity with this full name; empty: by that name."""
         match = _match(self.names[0], name)

@@ -18,7 +18,17 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Iterator, Sequence
 
 from .._base import definitions
-from .._base.definitions import ATTACKS, CAUSE, LATENCY, MEMORY, OF_FLOWS, STAGE, UTILIZATIONS
+from .._base.definitions import (
+    ATTACKS,
+    CAUSE,
+    LATENCY,
+    LOSS,
+    MEMORY,
+    OF_FLOWS,
+    STAGE,
+    SUCCESS,
+    UTILIZATIONS,
+)
 from .._base.heading import read_heading
 from .._base.refusals import Mismatch
 from .._base.text import listed
@@ -28,23 +38,35 @@ from .conditions import Term
 if TYPE_CHECKING:
     from .. import _core
 
-# The sections of which a scenario needs one, by the quantity.
-SECTIONS = {"disk": ("fabric",), ATTACKS: ("keyVerification", "mqtt")}
+SECTIONS = {"disk": "fabric", ATTACKS: "keyVerification"}  # that a quantity needs
+# The section that a flow needs, where the declarations of its quantities do not tell.
+FLOW_SECTIONS = {
+    **dict.fromkeys(definitions.OPERATION_LABELS.values(), "keyVerification"),
+    "anchor": "fabric",
+    "viewing": "platform",
+}
+FLOW_ROLES = ("publisher", "subscriber", "device", "gateway", "provider", "application")
 NODE_COLUMNS = ("role", "names", "host", "cell")  # of nodes.csv, with which a term can name nodes
-SWITCHES = ("trunk", "switch")  # they have links, but no row in nodes.csv
+# The roles in load.csv and resources.csv that nodes.csv lacks, and the section that each needs.
+OTHER_ROLES = {"switch": "", "system": "", "chaincode": "fabric", "couchdb": "fabric"}
 
 
 def find_warnings(scenario: _core.Scenario) -> list[_core.Diagnostic]:
     """Return a warning for each entry that no point of a scenario's sweep can have."""
     from .._core import Code
 
+    entries = list(_read_entries(scenario))
+    lacks: dict[tuple[str, Term], Mismatch] = {}  # at the first point
+    for point in _list_points(scenario) if entries else ():
+        found = {entry: lack for entry in entries if (lack := find_lack(entry[1], point))}
+        lacks = {entry: lacks.get(entry, lack) for entry, lack in found.items()}
+        if not (entries := list(lacks)):
+            break
     warnings = []
-    for key, term in _read_entries(scenario):
-        lack = find_lack(term, scenario)
-        if lack and all(find_lack(term, point) for point in _list_points(scenario)):
-            file, line = scenario.place(key)
-            located = replace(lack, file=file, line=line, key=key)
-            warnings.append(located.to_diagnostic(Code.UNAVAILABLE_METRIC))
+    for (key, _), lack in lacks.items():
+        file, line = scenario.place(key)
+        located = replace(lack, file=file, line=line, key=key)
+        warnings.append(located.to_diagnostic(Code.UNAVAILABLE_METRIC))
     return warnings
 
 
@@ -60,22 +82,25 @@ def _read_entries(scenario: _core.Scenario) -> Iterator[tuple[str, Term]]:
 
 def _list_points(scenario: _core.Scenario) -> Iterator[_core.Scenario]:
     keys = [axis.key for axis in scenario.axes]
-    for values in itertools.product(*(axis.values for axis in scenario.axes)) if keys else ():
-        yield scenario.at_point(dict(zip(keys, values)))
+    for values in itertools.product(*(axis.values for axis in scenario.axes)):
+        yield scenario.at_point(dict(zip(keys, values))) if keys else scenario
 
 
 def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
-    """Return what a scenario lacks for a term; None if a run may have it."""
+    """Return what a scenario without swept keys lacks for a term; None if a run may have it."""
     if term.quantity in (STAGE, CAUSE):  # they are of a flow, as a latency is
         term = term._replace(quantity=LATENCY)
+    is_of_balance = term.quantity in (LOSS, SUCCESS) and scenario.has("mqtt")
+    if is_of_balance and not _lacks_nodes(term, term.subject, scenario):
+        return None  # the message balance has the loss of any sender and subscriber
     if lack := conditions.not_applicable(term, scenario):
         return lack
     if _may_be_named_by_program(term, scenario):
         return None
     if term.quantity in OF_FLOWS:
-        return _lacks_sections(term, _find_sections_of_flow(term, scenario), scenario)
-    if lack := _lacks_sections(term, SECTIONS.get(term.quantity, ()), scenario):
-        return lack
+        return _lacks_flow(term, scenario)
+    if term.quantity in SECTIONS and not scenario.has(SECTIONS[term.quantity]):
+        return _lacks_sections(term, [SECTIONS[term.quantity]], scenario)
     if term.quantity in (*UTILIZATIONS, MEMORY):
         return _lacks_nodes(term, term.subject, scenario)
     if term.quantity in (*definitions.GENERAL, ATTACKS, conditions.OF_EVENTS):
@@ -84,10 +109,12 @@ def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     declared = definitions.ending_with(name)
     if not declared:
         return Mismatch("a quantity, or a value that a group of devices records", name)
-    if all(family.sections for family, _ in declared):
-        sections = [section for family, _ in declared for section in family.sections]
-        return _lacks_sections(term, sections, scenario)
-    return None
+    lacks = [
+        _lacks_sections(term, family.sections, scenario)
+        or _lacks_nodes(term, definition.find_role(name), scenario)
+        for family, definition in declared
+    ]
+    return lacks[0] if all(lacks) else None
 
 
 def _may_be_named_by_program(term: Term, scenario: _core.Scenario) -> bool:
@@ -100,20 +127,23 @@ def _may_be_named_by_program(term: Term, scenario: _core.Scenario) -> bool:
     return term.subject.lower().removesuffix("record").rstrip(".") in ("", *groups)
 
 
-def _find_sections_of_flow(term: Term, scenario: _core.Scenario) -> list[str]:
-    """Return the sections that have the flow of a term; none if it may be of any."""
+def _lacks_flow(term: Term, scenario: _core.Scenario) -> Mismatch | None:
+    """Return what a scenario lacks for a flow that other scenarios have."""
     subject = conditions.split_variants(term.subject.lower(), term.quantity)[0]
     if subject in (load.label.lower() for load in scenario.outline.rounds):
-        return []
+        return None
     word = conditions.split_subscribers(subject)[0].partition(".")[0]
-    sections = [section for section, names in conditions.FLOWS.items() if word in (section, *names)]
-    if word in definitions.OPERATION_LABELS.values():
-        sections.append("keyVerification")
+    if word in FLOW_SECTIONS:
+        return _lacks_sections(term, [FLOW_SECTIONS[word]], scenario)
+    if word in FLOW_ROLES and not scenario.has("serve"):  # a real program chooses its own name
+        return _lacks_nodes(term, word, scenario)
+    for section, names in conditions.FLOWS.items():
+        if word in (section.lower(), *names):
+            return _lacks_sections(term, [section], scenario)
     for family in definitions.FAMILIES:
-        stems = {definition.names[0].partition(".")[0] for definition in family.definitions}
-        if not sections and word in (family.table, *stems):
-            return list(family.sections)
-    return sections
+        if any(definition.names[0].startswith(f"{word}.") for definition in family.definitions):
+            return _lacks_sections(term, family.sections, scenario)
+    return None
 
 
 def _lacks_sections(
@@ -130,8 +160,10 @@ def _lacks_nodes(term: Term, name: str, scenario: _core.Scenario) -> Mismatch | 
     from .. import _core
 
     word = re.split(r"[\d. ]", name.lower())[0].removesuffix("s")
-    if not word or (term.quantity == "link" and word in SWITCHES):
+    if not word:
         return None
+    if word in OTHER_ROLES:
+        return _lacks_sections(term, OTHER_ROLES[word].split(), scenario)
     table = _core.describe(scenario)["nodes"]
     csv.field_size_limit(max(csv.field_size_limit(), len(table)))  # a list of names may be long
     rows = list(csv.DictReader(io.StringIO(table)))

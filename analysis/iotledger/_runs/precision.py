@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from .._subjects.tables import Tables
     from .stages import Study
 
-# `sweeps.make_plan` with its scenario and options. It takes a folder, and optionally `points`.
+# `sweeps.make_plan` with its scenario and options. It takes a folder, and further options.
 Planner = Callable[..., Plan]
 
 
@@ -53,6 +53,7 @@ def execute(
     """
     if not read_heading(plan.scenario_yaml).precision:
         return sweeps.execute(plan, jobs, executor, progress(), may_replace, answer)
+    planner = partial(planner, diagnostics=plan.tasks[0].warnings)
     if cores := plan.tasks[0].cores:
         jobs = jobs or max(executors.default_jobs() // cores, 1)
     with executors.opened(executor, jobs) as (executor, jobs), SERVERS.kept():

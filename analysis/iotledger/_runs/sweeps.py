@@ -88,7 +88,7 @@ class SweepInterrupted(KeyboardInterrupt):
 def make_plan(scenario: Any, out: str | Path,
               run_point: str = "iotledger._runs.worker:run_point", traces: Traces = Traces(),
               keep: bool | None = None, objects: Mapping[str, Any] | None = None, cores: int = 0,
-              points: list[Point] | None = None) -> Plan:
+              points: list[Point] | None = None, diagnostics: tuple[Any, ...] | None = None) -> Plan:
     """Checks a sweep's every point and lays out its runs.
 
     @param scenario as `iotledger._core.Scenario`
@@ -98,6 +98,7 @@ def make_plan(scenario: Any, out: str | Path,
     @param objects of a script, by the names that the scenario has for them
     @param cores for each run, which is then cut into partitions; 0: it is not
     @param points in place of those of the scenario
+    @param diagnostics the scenario's warnings, if another of its plans has them already
     @throws ScenarioError if a value does not fit the scenario, ValueError if a trace does not, or
             if nothing here writes the format of the merged tables; what a module of the user's raises
     """
@@ -106,7 +107,8 @@ def make_plan(scenario: Any, out: str | Path,
     profile_facts.refuse_errors(scenario.to_yaml())
     merge.wants_parquet(scenario.to_yaml())
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
-    diagnostics = (*scenario.diagnostics, *availability.find_warnings(scenario))
+    if diagnostics is None:
+        diagnostics = (*scenario.diagnostics, *availability.find_warnings(scenario))
     given = scenario
     if keep and not points:
         scenario, changed = former_defaults.apply(Path(out), scenario)
@@ -286,14 +288,19 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
         changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
     except folders.OtherResults as error:
         if not growth.is_extended_by(plan.out, plan.points, plan.repetitions, plan.scenarios, plan.inputs):
-            if plan.keep is False and former_defaults.would_help(plan.out, plan.inputs.scenario_yaml):
-                error.strerror += "; --keep (in Python keep=True) extends that sweep with its original defaults"
+            if plan.keep is False and _fits_former_defaults(plan):
+                error.strerror += "; with --keep (in Python keep=True), that sweep continues with its original defaults"
             raise
         changed = {}
     if not replace and any(warning.code == _core.Code.STORED_SWEEP for warning in plan.tasks[0].warnings):
         folders.check_points(plan.out, plan.scenarios, plan.inputs)  # the same text gave others then
     plan.inputs.check_place(plan.out)
     return changed
+
+
+def _fits_former_defaults(plan: Plan) -> bool:
+    """Whether a plan's folder has runs that belong to it but for defaults that have changed since."""
+    return bool(former_defaults.apply(plan.out, _core.Scenario.parse(plan.inputs.scenario_yaml, str(plan.out)))[1])
 
 
 def renumber(plan: Plan) -> None:

@@ -56,12 +56,6 @@ def apply(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs
     return scenario, {}
 
 
-def would_help(folder: Path, scenario_yaml: str) -> bool:
-    """Return whether a scenario differs from a folder's only in defaults and in its sweep."""
-    found = folders.compare(folder, scenario_yaml, None, Inputs(scenario_yaml))
-    return bool(found.defaults) and all(key.partition(".")[0] == SWEEP for key in found.said)
-
-
 def _compare(folder: Path, scenario: _core.Scenario, inputs: Inputs) -> Difference:
     """Compare a folder with a scenario, whose mosquitto.conf may have been read otherwise then."""
     found = folders.compare(folder, inputs.scenario_yaml, None, inputs)

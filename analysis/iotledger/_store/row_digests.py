@@ -26,15 +26,21 @@ def digest_runs(table: IO[bytes]) -> dict[tuple[int, int], bytes]:
     digest = hashlib.sha256()
     is_in_quotes = False  # a quoted cell may hold line ends
     while block := table.read(BLOCK) + table.readline():
-        # Most blocks have the rows of only one run, and need not be split into lines.
-        first = None if is_in_quotes else place.match(block)
-        if first and block.count(b"\n" + first[0]) == block.count(b"\n") - 1:
-            pieces = [block.replace(b"\n" + first[0], b"\n")]
-        else:
-            pieces = block.splitlines(keepends=True)
-        for piece in pieces:
+        for piece in _split(block, None if is_in_quotes else place.match(block)):
             if start := None if is_in_quotes else place.match(piece):
                 digest = digests[int(start[1]), int(start[2])]
             digest.update(piece[start.end() if start else 0 :])
             is_in_quotes ^= piece.count(b'"') % 2 == 1
     return {run: found.digest() for run, found in digests.items()}
+
+
+def _split(block: bytes, start: re.Match[bytes] | None) -> list[bytes]:
+    """Return the lines of a block. Most blocks have plain rows of one run, which stay together.
+
+    @param start the cells up to `run` with which it begins; only the first of such rows keeps them
+    """
+    if start and block.count(b"\n" + start[0]) == block.count(b"\n") - 1:
+        rows = block.replace(b"\n" + start[0], b"\n")
+        if rows.find(b'"', start.end()) < 0:
+            return [rows]
+    return block.splitlines(keepends=True)

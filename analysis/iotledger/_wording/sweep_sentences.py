@@ -158,7 +158,7 @@ def describe_verdicts(condition: str, judgments: Mapping[int, Judgment], regions
     passed, failed, undecided = (having(judgments, outcome) for outcome in Verdict)
     if not failed and not undecided:
         doubted = [point for point in passed if judgments[point].doubt]
-        doubt = f", but the verdict is unreliable {regions.where(doubted)}" if doubted else ""
+        doubt = regions.locate(", but the verdict is unreliable", doubted) if doubted else ""
         return f"every point meets {condition}{doubt}"
     if not passed and not undecided:
         return f"no point meets {condition}"
