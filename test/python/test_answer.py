@@ -437,7 +437,7 @@ def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
         "How do the mean latency and throughput depend on delay?"
     )
     runs = {
-        path: path.stat().st_mtime_ns for path in Path("results/plant").glob("*/run1/manifest.json")
+        path: path.stat().st_mtime_ns for path in Path("results/plant").glob("*/run1/telemetry.csv")
     }
 
     asked = (

@@ -300,7 +300,9 @@ def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
 
 def _fits_former_defaults(plan: Plan) -> bool:
     """Whether a plan's folder has runs that belong to it but for defaults that have changed since."""
-    return bool(former_defaults.apply(plan.out, _core.Scenario.parse(plan.inputs.scenario_yaml, str(plan.out)))[1])
+    with contextlib.suppress(_core.ScenarioError):
+        return bool(former_defaults.apply(plan.out, _core.Scenario.parse(plan.inputs.scenario_yaml, str(plan.out)))[1])
+    return False
 
 
 def renumber(plan: Plan) -> None:

@@ -112,8 +112,9 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         shown = _lead_entries(main, entries)
         effective = Regions(tables, places, flat)
         sentences = _write_sweep(chosen, losses, shown, condition, judgments, effective, tables)
-        if flat:
-            sentences.insert(0, sweep_sentences.describe_flat(flat))
+        if flat:  # only the reason why nothing succeeded comes before it
+            place = len(failures.find(tables)) == len(tables.points)
+            sentences.insert(int(place), sweep_sentences.describe_flat(flat))
         warnings += sweep_sentences.explain_failure(judgments, main, places, tables)
         warnings += sweep_sentences.write_notes(judgments, tables)
         entries += selection.read_required(reader, clauses, figures)
