@@ -247,3 +247,13 @@ def test_the_progress_lines_show_no_password_of_a_sweep(axis, tmp_path):
 
     assert f"{axis.partition(':')[0]}=(hidden)" in run.stdout and "mqtt.qos=1" in run.stdout
     assert "s3same" not in run.stdout + run.stderr
+
+
+def test_the_program_says_how_many_runs_it_replaces(tmp_path):
+    scenario = tmp_path / "twice.yaml"
+    scenario.write_text("traffic: {duration: 1s}\nsweep: {repetitions: 2}\n", encoding="utf-8")
+    command = [PROGRAM, scenario, f"--out={tmp_path / 'out'}"]
+
+    first, second = (subprocess.run(command, check=True, capture_output=True) for _ in range(2))
+
+    assert b"replaced" not in first.stderr and b": 2 finished runs are replaced" in second.stderr

@@ -26,8 +26,11 @@ from iotledger._subjects.tables import Tables
 from iotledger._wording import report
 
 ROOT = Path(__file__).resolve().parents[2]
-# A warning, such as that the runs are of another build, fails the test.
-pytestmark = pytest.mark.filterwarnings("error::UserWarning")
+# A warning, such as that the runs are of another build, fails the test. Some tests replace runs.
+pytestmark = pytest.mark.filterwarnings(
+    "error::UserWarning",
+    "ignore:.* finished runs? (of another scenario|.* input files|is replaced)",
+)
 
 FILES = {
     "scenario.yaml": """\

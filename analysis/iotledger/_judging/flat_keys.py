@@ -15,7 +15,7 @@ from typing import Callable, Mapping, Sequence
 from .._base.described import TABLES
 from .._evaluation import samples
 from .._evaluation.answer_figures import Figure
-from .._subjects.subject import once
+from .._subjects import subject
 from .._subjects.tables import Tables
 from .axes import Axis, axes_of, group_by
 from .judgment import Judgment
@@ -69,8 +69,8 @@ def _are_evaluated_alike(
     return _summarize(tables).get(point) == _summarize(tables).get(other)
 
 
-@once
-def _summarize(tables: Tables) -> dict[int, dict[str, str]]:
+@subject.once
+def _summarize(tables: subject.Tables) -> dict[int, dict[str, str]]:
     """Return each quantity's statistics by point. They are text, because no NaN equals another."""
     summary: dict[int, dict[str, str]] = {}
     for point, row in samples.of(tables).listed:

@@ -39,7 +39,7 @@ from .._store import cpp_results, deletions, folders, former_defaults, growth, m
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors, losses
 from .fork_server import SERVERS
-from .plan import Plan, is_done
+from .plan import Plan as Plan, is_done
 from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
 
 if TYPE_CHECKING:
