@@ -251,7 +251,8 @@ def test_the_progress_lines_show_no_password_of_a_sweep(axis, tmp_path):
 
 def test_the_program_says_how_many_runs_it_replaces(tmp_path):
     scenario = tmp_path / "twice.yaml"
-    scenario.write_text("traffic: {duration: 1s}\nsweep: {repetitions: 2}\n", encoding="utf-8")
+    text = "traffic: {duration: 1s, publishers: {count: 1}}\nsweep: {repetitions: 2}\n"
+    scenario.write_text(text, encoding="utf-8")
     command = [PROGRAM, scenario, f"--out={tmp_path / 'out'}"]
 
     first, second = (subprocess.run(command, check=True, capture_output=True) for _ in range(2))

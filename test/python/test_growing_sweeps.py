@@ -186,7 +186,7 @@ def test_an_extension_without_finished_runs_can_be_taken_back(
 ):
     sweep(tmp_path, FIRST)
     before = digests(tmp_path), identify_runs(tmp_path)
-    press_ctrl_c_after(monkeypatch, sweeps, ["prepare"])
+    press_ctrl_c_after(monkeypatch, sweeps, ["lay_out"])
     with pytest.raises(KeyboardInterrupt):
         sweep(tmp_path, mistake)
 

@@ -97,12 +97,14 @@ def match_runs(
 
 def _read_point(point: Path, file_sets: Iterable[relocation.Files]) -> Iterator[Mapping[str, Any]]:
     """Yield the settings of a stored point that has runs, as read with each of today's files."""
-    if not any(point.glob(f"run*/{manifest.NAME}")):
+    runs = sorted(point.glob(f"run*/{manifest.NAME}"))
+    if not runs:
         return
     with contextlib.suppress(ValueError, yaml.YAMLError):  # it is damaged
+        origins = manifest.load(runs[0].parent).get("origins", {})
         text = (point / "scenario.yaml").read_text(encoding="utf-8")
         for files in file_sets:
-            yield read_today(relocation.resolve(text, point.parent, files, {})) or {}
+            yield read_today(relocation.resolve(text, point.parent, files, origins)) or {}
 
 
 def _identify(settings: Mapping[str, Any]) -> str:
