@@ -55,15 +55,6 @@ MayHavePrivateData(const ValueContext& value)
                     {"asset-transfer-basic", "iot-service-platform"});
 }
 
-/// @return whether an operation names the chaincode of an entry, or the user's code may call it.
-bool
-MayBeCalled(const ValueContext& value)
-{
-    const auto& point = value.point;
-    return value.use.calledNames.count(value.label) > 0 || !point.GetOwnParts().empty() ||
-           point.Has("serve") || point.Find("workload.workspace") || HasRealChaincode(value);
-}
-
 } // namespace
 
 SectionDescription
@@ -90,9 +81,6 @@ DescribeFabric()
     static const KeyNeed privateData{
         MayHavePrivateData,
         {"no effect, because the chaincode has no private data", "see fabric.collections"}};
-    static const KeyNeed caller{MayBeCalled,
-                                {"no effect, because nothing calls this chaincode",
-                                 "name it in workload.operations.NAME.chaincode"}};
     static const KeyNeed couchDb{
         [](const ValueContext& value) {
             return value.point.GetText("fabric.stateDatabase") == "CouchDB";
@@ -213,15 +201,14 @@ DescribeFabric()
         Own("fabric.chaincodes.*.chaincode", Form::CHOICE, "",
             "The chaincode to deploy under this name. The key takes the same values as "
             "fabric.chaincode.")
-            .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required()
-            .Needs(caller),
+            .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required(),
         OwnParameters("fabric.chaincodes.*.chaincodeParameters", "this chaincode plug-in"),
         Structure("fabric.chaincodes.*.chaincodeInit", Shape::TEXTS,
             "a list of strings such as [init, '100']",
             "Arguments of this chaincode's Init, as in fabric.chaincodeInit.").Optional(),
         Own("fabric.chaincodes.*.policy", Form::TEXT, "",
             "Endorsement policy of this chaincode: ANY, ALL or MAJORITY of the organizations, or a "
-            "signature policy. Default: fabric.policy.").Needs(caller),
+            "signature policy. Default: fabric.policy."),
         Structure("fabric.chaincodes.*.collections", Shape::OWN,
             "the path of a collections_config.json, or a list of collections",
             "Private data collections of this chaincode, in the same format as fabric.collections.")
@@ -354,7 +341,7 @@ DescribeFabric()
             .Needs(couchDb),
         Structure("fabric.chaincodes.*.indexes", Shape::OWN, "a list of indexes, a folder, or none",
             "This chaincode's CouchDB indexes, in the same format as fabric.indexes.").Optional()
-            .Needs(couchDb).Needs(caller),
+            .Needs(couchDb),
         Attribute("fabric.couchDBConfig.cacheSize", "CouchDb", "CacheSize")
             .OnlyWith({{"fabric.stateDatabase", "CouchDB"}}).AsLimit(),
         Attribute("fabric.couchDBConfig.internalQueryLimit", "CouchDb", "InternalQueryLimit")

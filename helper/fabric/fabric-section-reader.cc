@@ -344,20 +344,11 @@ DescribeLedgerUse(const ScenarioPoint& point, ScenarioUse& use)
 {
     use.hasRounds = !point.Get<LedgerSettings>().workload.rounds.empty();
     use.roles["client"].onlySetsUp = !use.hasRounds;
-    if (!point.FindWritten("workload.operations") && !point.FindWritten("fabric.chaincodes"))
+    if (point.FindWritten("workload.operations"))
     {
-        return;
-    }
-    auto callers = point.Print();
-    const auto operations = GetField(callers, "workload.operations");
-    callers.PutPath("workload.operations", {});
-    AddCalledNames(callers, use.calledNames);
-    for (const auto& [name, location, operation] : operations.entries)
-    {
-        if (use.calledNames.count(name) > 0)
-        {
-            AddCalledNames(operation, use.calledNames);
-        }
+        auto callers = point.Print();
+        callers.PutPath("workload.operations", {});
+        AddCalledNames(callers, use.calledNames);
     }
 }
 

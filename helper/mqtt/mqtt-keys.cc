@@ -228,7 +228,7 @@ DescribeMqtt()
             "Rate limit profile: the name of a bundled profile (aws-iot-core), a file, or none. "
             "The other keys in mqtt.rateLimit override the profile's values. Short form: "
             "`rateLimit: aws-iot-core`.").AsProfile(RATE_LIMIT_PROFILES).MayStandAlone()
-            .AsSetting("rate limit profile", OnRequest),
+            .AsSetting("rate limit profile", OnRequest).AsLimit(),
         Attribute("mqtt.rateLimit.publishes", "MqttRateLimits", "Publishes").Optional()
             .AsSetting("rate limit").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.deliveries", "MqttRateLimits", "Deliveries").Optional()

@@ -132,7 +132,9 @@ UnlessImplied(std::string reason, std::string hint, DiagnosticCode code)
 bool
 BoardMaySleep(const NodeDescription& nodes)
 {
-    return nodes.set->rhythm.sleeps || nodes.set->rhythm.pattern == WorkRhythm::PROGRAM;
+    const auto& rhythm = nodes.set->rhythm;
+    const bool staysConnected = !nodes.ledger.organizations.empty(); // as a ledger's clients do
+    return rhythm.sleeps || (rhythm.pattern == WorkRhythm::PROGRAM && !staysConnected);
 }
 
 bool
@@ -150,7 +152,7 @@ SleepingBoard()
     static const KeyNeed need{
         [](const ValueContext&, const NodeDescription& nodes) { return BoardMaySleep(nodes); },
         UnlessImplied("no effect, because none of its nodes goes to deep sleep",
-                      "only device programs do, and traffic.publishers with sleep: true")};
+                      "traffic.publishers do with sleep: true, and programs without a ledger")};
     return need;
 }
 

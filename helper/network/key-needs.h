@@ -59,7 +59,7 @@ struct RoleUse
 struct ScenarioUse
 {
     std::map<std::string, RoleUse> roles;
-    std::set<std::string> calledNames; //!< of the ledger's operations and chaincodes
+    std::set<std::string> calledNames; //!< of the ledger's operations
     bool hasRounds{false};             //!< of a workload, written or from a Caliper file
 
     /// @return the use of some nodes; the default if no section has described their role.

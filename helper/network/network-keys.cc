@@ -73,11 +73,12 @@ DescribeNetwork()
     };
     static const KeyNeed computation{
         [](const ValueContext& value, const NodeDescription& nodes) {
-            const bool onlyRoutes = nodes.set->key == "storage.objects.nodes";
-            return !onlyRoutes || value.point.GetText("network.transport") == "tls";
+            const bool isGuest = nodes.set->role == "guest" && value.point.Has("serve");
+            const bool onlyRoutes = nodes.set->key == "storage.objects.nodes" &&
+                                    value.point.GetText("network.transport") != "tls";
+            return !isGuest && !onlyRoutes;
         },
-        {"no effect, because a bootstrap server computes nothing without TLS",
-         "the data is hashed by the applications and providers"}};
+        {"no effect, because none of its nodes is charged CPU time"}};
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",

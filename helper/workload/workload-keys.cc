@@ -41,6 +41,13 @@ DescribeWorkload()
             return value.point.GetCount("workload.conflictRetries") > 0;
         },
         {"no effect without workload.conflictRetries"}};
+    static const KeyNeed chosenEndorsers{
+        [](const ValueContext& value) {
+            return value.point.GetText("workload.sdk") != "fabric-network" ||
+                   GetField(value.entry, "readOnly").text != "true";
+        },
+        UnlessImplied("no effect on a query of the SDK fabric-network",
+                      "workload.queryStrategy chooses its peer")};
     // The map is a collection of definitions, of which a scenario may invoke only some.
     static const KeyNeed caller{
         [](const ValueContext& value) {
@@ -249,7 +256,7 @@ DescribeWorkload()
             "a list of MSP IDs such as [Org1MSP]",
             "MSP IDs of the organizations that endorse the transaction. If the operation is a "
             "query, the gateway peer sends it to only one of these organizations. Default: enough "
-            "organizations to satisfy the endorsement policy.").Optional(),
+            "organizations to satisfy the endorsement policy.").Optional().Needs(chosenEndorsers),
         Own("workload.operations.*.chaincode", Form::TEXT, "",
             "Name of the chaincode that the operation calls (see fabric.chaincodes), or the system "
             "chaincode qscc. Default: fabric.chaincode."),

@@ -21,9 +21,9 @@ from .._base.heading import read_heading
 from .._base.points import Point, expand
 from .._base.progress import Progress
 from .._results import merge
-from .._store import folders
+from .._store import deletions, former_defaults
 from .._store.stored import Pairs
-from . import executors, stage_folders, sweeps
+from . import executors, losses, stage_folders, sweeps
 from .fork_server import SERVERS
 from .sweeps import Plan
 
@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from .._subjects.tables import Tables
     from .stages import Study
 
-# `sweeps.make_plan` with its scenario and options. It takes a folder, and optionally `points`.
+# `sweeps.make_plan` with its scenario and options. It takes a folder, and further options.
 Planner = Callable[..., Plan]
 
 
@@ -53,6 +53,7 @@ def execute(
     """
     if not read_heading(plan.scenario_yaml).precision:
         return sweeps.execute(plan, jobs, executor, progress(), may_replace, answer)
+    planner = partial(planner, diagnostics=plan.tasks[0].warnings)
     if cores := plan.tasks[0].cores:
         jobs = jobs or max(executors.default_jobs() // cores, 1)
     with executors.opened(executor, jobs) as (executor, jobs), SERVERS.kept():
@@ -73,7 +74,7 @@ def _make_study(scenario: Any, plan: Plan) -> Study:
     """Return the first stages of a plan's points, with the defaults that the plan has kept."""
     from .stages import Study
 
-    kept = folders.with_older_defaults(plan.out, scenario)[0] if plan.keep else scenario
+    kept = former_defaults.apply(plan.out, scenario)[0] if plan.keep else scenario
     scenarios = {
         point.number: kept.at_point({**point.values, "results.format": "csv"})
         for point in (plan.points if kept is scenario else expand(kept))
@@ -136,13 +137,14 @@ def make_runs(
 ) -> None:
     """Makes the missing runs of some plans side by side, and keeps any of later stages.
 
-    @param changed as `sweeps.prepare` has it
+    @param changed as `sweeps.lay_out` has it
     """
     with contextlib.ExitStack() as locks:
-        waiting = []
         for plan in plans:
             locks.enter_context(sweeps.locked(plan.out))
-            waiting += sweeps.prepare(plan, changed, replace=False)
+        lost = [loss for plan in plans for loss in losses.find(plan, False, changed)]
+        deletions.announce(plans[0].out.parent, lost)
+        waiting = [task for plan in plans for task in sweeps.lay_out(plan, changed, replace=False)]
         costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
         sweeps.make_runs(replace(plans[0], costs=costs), waiting, jobs, executor, progress())
 

@@ -18,11 +18,11 @@ async def meter(node):
         await node.publish("prices", "x" * 3000)
         await node.sleep(0.5)
         await node.deep_sleep(0.5)
+        await node.connect()
 
 
 async def auditor(node):
     await node.compute({"sha-256": 2})
-    await node.deep_sleep(0.5)
     await node.submit("CreateAsset", node.name, "red", "1", "me", "1")
 
 
@@ -50,10 +50,12 @@ workload:
   rounds:
     - { label: a, operation: CreateAsset, txNumber: 4, rateControl: { type: fixed-rate, opts: { tps: 20 } } }
 """
-RATE = {"type": "fixed-rate", "opts": {"tps": 20}}
+QUERY = {"function": "Query", "arguments": ['{"selector": {"Color": "red"}}'], "readOnly": True}
+# A radio by itself changes the order of simultaneous events, and so the times of a ledger.
+IDLE_RADIO = {"sleepAfter": "1ms"}
 RADIO = {"sleepAfter": "100ms", "wakeTime": "20ms", "natTimeout": "90s"}
 PLATFORM = """
-network: { fidelity: message, link: { duty: 1 } }
+network: { fidelity: message }
 fabric: { organizations: 1, orderers: 1, BatchTimeout: 100ms }
 workload: { patience: 20s }
 platform:
@@ -189,15 +191,27 @@ SCENARIOS = {
     "ledger with BFT and CouchDB": (
         LEDGER,
         {
-            "fabric": {"organizations": [{"name": "Org1"}, {"name": "Org2"}], "version": "3.1", "OrdererType": "BFT"},
-            "network.link.duty": 1,  # a radio that changes nothing, except the order of events
-            "fabric.stateDatabase": "CouchDB",
-            "fabric.organizations[0].peers": 2,
-            "fabric.chaincodes": {"store": {"chaincode": "key-value"}},
+            "network.link": IDLE_RADIO,
+            "fabric": {
+                "organizations": [{"name": "Org1", "peers": 2}, {"name": "Org2"}],
+                "version": "3.1",
+                "OrdererType": "BFT",
+                "stateDatabase": "CouchDB",
+                "chaincode": "key-value",
+                "chaincodes": {"store": {"chaincode": "key-value"}},
+            },
             "workload.sdk": "fabric-network",
-            "workload.operations": {"put": {"function": "CreateAsset", "arguments": ["${uuid}", "red", "1", "me", "1"]}},
-            "workload.operations.get": {"function": "ReadAsset", "arguments": ["a"], "readOnly": True},
-            "workload.rounds": [{"label": "a", "operations": {"put": 1, "get": 1}, "txNumber": 8, "rateControl": RATE}],
+            "workload.operations": {
+                "put": {"function": "CreateAsset", "arguments": ["${uuid}", "red", "1", "me", "1"]},
+                "find": QUERY,
+                "findInStore": {**QUERY, "chaincode": "store"},
+            },
+            "workload.rounds[0]": {
+                "label": "a",
+                "operations": {"put": 1, "find": 1, "findInStore": 1},
+                "txNumber": 12,
+                "rateControl": {"type": "fixed-rate", "opts": {"tps": 20}},
+            },
         },
     ),
     "devices and readings on a ledger": (
@@ -213,6 +227,7 @@ SCENARIOS = {
     "platform with gateways": (
         PLATFORM + TELEMETRY,
         {
+            "network.link": IDLE_RADIO,
             "platform.gateways": {"count": 1, "topics": [{"topic": "telemetry/publisher1", "service": "lock"}]},
             "traffic.publishers[0].payload": "100B",
         },
@@ -220,6 +235,7 @@ SCENARIOS = {
     "platform with storage": (
         PLATFORM,
         {
+            "network.link": IDLE_RADIO,
             "platform.providers": [{"services": ["lock"]}, {"services": ["video"], "storage": "streaming"}],
             "platform.applications": [
                 {"service": "lock", "interval": "1s", "data": "objects", "payload": "20KB"},
