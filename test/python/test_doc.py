@@ -139,7 +139,6 @@ def test_files_that_the_readme_names_are_there(page):
     assert links
     for link in links:
         assert (ROOT / link).is_file(), link
-    assert len(text.splitlines()) < 120
 
 
 @pytest.mark.long

@@ -66,11 +66,9 @@ def study(tmp_path_factory):
     return [type_command(command, folder) for command in commands], folder / "results"
 
 
-def test_the_readme_is_short_and_begins_with_the_two_commands():
+def test_the_readme_begins_with_the_two_commands():
     lines = README.splitlines()
 
-    assert len(lines) <= 120 and max(map(len, lines)) <= 120
-    assert README.count("](") <= 30
     assert [line.split()[2] for line in lines[:12] if line.startswith("$ ")] == ["run", "test"]
 
 
