@@ -166,7 +166,8 @@ LinuxTcpSocket::AnnounceWindow(SequenceNumber32 next, Time wait)
 uint32_t
 LinuxTcpSocket::GetUnsent() const
 {
-    return static_cast<uint32_t>(std::max(m_txBuffer->TailSequence() - m_tcb->m_highTxMark.Get(), 0));
+    const auto unsent = m_txBuffer->TailSequence() - m_tcb->m_highTxMark.Get();
+    return static_cast<uint32_t>(std::max<int64_t>(unsent, 0));
 }
 
 std::optional<SocketObstacle>
