@@ -8,12 +8,16 @@ import re
 import shutil
 import subprocess
 from pathlib import Path
+from unittest import mock
 
 import pytest
 import yaml
 
 import iotledger as il
 from in_process import call
+from iotledger._base import latex as tex
+from iotledger._base import sections
+from iotledger._subjects import scheme_costs
 
 # NoWall-572/NS-3_Communication_Simulation_for_AKAs has the first two schemes' constants, and
 # Chiphiko and Kim (IJCNC 15(6), 2023) the sizes of the third, 3,072 bits in all.
@@ -109,11 +113,135 @@ def test_a_users_names_stay_text_in_latex_and_in_the_report(study):
     assert page.count("aria-label='Messages of ") == 4 and ">= 3.42 ms</text>" in page
 
 
+CITED = "[12] Kim and others: a lightweight scheme"
+NAMES = f"""
+network: {{ fidelity: message }}
+crypto: {{ operations: {{ puf: 1ms, T_σ: 2ms, "@x": 1ms }} }}
+authentication:
+  parties: {{ sensor: 2, server: 1 }}
+  duration: 20s
+  schemes:
+    "[12]": [{{ from: sensor, compute: {{ puf: 3 }}, to: server, size: 80B }}]
+    "{CITED}": [{{ from: sensor, compute: {{ puf: 2 }}, to: server, size: 80B }}]
+    "=ours": [{{ from: sensor, compute: {{ T_σ: 1 }}, to: server, size: 80B }}]
+    plain: [{{ from: sensor, compute: {{ "@x": 1 }}, to: server, size: 80B }}]
+sweep: {{ scheme: ["[12]", plain, "=ours", "{CITED}"] }}
+"""
+
+
+@pytest.fixture(name="names", scope="module")
+def fixture_names(tmp_path_factory):
+    """The folder and the output of a result whose names YAML, spreadsheets or LaTeX misread."""
+    folder = tmp_path_factory.mktemp("names")
+    (folder / "names.yaml").write_text(NAMES, encoding="utf-8")
+    printed, said, code = call("run", "names.yaml", "--out", "out", cwd=folder)
+    assert code == 0, said
+    return folder / "out", printed
+
+
+@pytest.mark.long
+def test_a_name_that_yaml_must_quote_has_one_spelling(names):
+    out, printed = names
+
+    checked = call("check", "names.yaml", cwd=out.parent)[0]
+    compared, _, code = call("compare", "out", "out", "--all", "--out", "same", cwd=out.parent)
+
+    assert code == 0 and all("[12]" in text for text in (printed, checked, compared))
+    assert not re.search('"(.12|=ours)', printed + checked + compared)
+    rows = read(out / "authentications.csv")
+    spellings = {row["scheme"]: row["authentication.scheme"] for row in rows}
+    assert spellings == {"[12]": "[12]", "plain": "plain", "=ours": '"=ours"', CITED: CITED}
+    rows = read(out.parent / "same" / "comparison.csv")
+    assert {row["authentication.scheme"] for row in rows} == set(spellings.values())
+
+
+@pytest.mark.long
+def test_the_cost_tables_have_the_order_of_the_sweep_and_no_formula(names):
+    out, _ = names
+
+    messages, times = read(out / "communication-costs.csv"), read(out / "computation-costs.csv")
+
+    assert [row["scheme"] for row in messages] == ["[12]", "plain", "'=ours", CITED]
+    assert [(row["scheme"], row["operations"]) for row in times if row["party"] == "sensor"] == [
+        ("[12]", "3 × puf"),
+        ("plain", "'@x"),
+        ("'=ours", "T_σ"),
+        (CITED, "2 × puf"),
+    ]
+    latex = (out / "computation-costs.tex").read_text(encoding="utf-8")
+    assert latex.isascii() and r"=ours & sensor & T\_$\sigma$ &" in latex
+
+
+@pytest.mark.parametrize(
+    "text, written",
+    [
+        ("T_σ", r"T\_$\sigma$"),
+        ("ΔΑφ", r"$\Delta$$A$$\varphi$"),
+        ("a⊕b‖c", r"a$\oplus$b$\Vert$c"),
+        ("Tₕ²", "T${}_{h}$${}^{2}$"),
+        ("[Müller]", "{[}Müller]"),
+    ],
+)
+def test_the_notation_of_papers_is_written_for_pdflatex(text, written):
+    assert tex.note_engine(tex.escape(text)) == written
+
+
+def test_latex_that_needs_another_engine_says_so():
+    comment, text = tex.note_engine(tex.escape("王")).splitlines()
+
+    assert comment.startswith("% ") and "U+738B" in comment and "xelatex" in comment
+    assert text == "王"
+
+
+def test_a_scheme_that_is_alike_at_all_points_is_evaluated_once(tmp_path, monkeypatch):
+    """Each point describes all schemes, so the time would otherwise grow with their square."""
+    steps = [{"from": "sensor", "compute": {"sha-256": 2}, "to": "server", "size": "80B"}]
+    schemes = {f"s{number}": steps for number in range(5)}
+    section = {"parties": {"sensor": 1, "server": 1}, "schemes": schemes}
+    scenario = {"authentication": section, "sweep": {"scheme": list(schemes)}}
+    (tmp_path / "many.yaml").write_text(yaml.safe_dump(scenario), encoding="utf-8")
+    describe = mock.Mock(wraps=scheme_costs.describe_operations)
+    monkeypatch.setattr(scheme_costs, "describe_operations", describe)
+
+    printed = call("check", "many.yaml", cwd=tmp_path)[0]
+
+    assert printed.count("2 × sha-256") == describe.call_count == len(schemes)
+
+
+@pytest.mark.long
+def test_the_analysis_does_not_parse_the_schemes_of_each_point(study, monkeypatch):
+    parse = mock.Mock(wraps=sections.yaml_value)
+    monkeypatch.setattr(sections, "yaml_value", parse)
+
+    assert il.Result(study[0]).answer.figures
+
+    texts = [arguments[0] for arguments, _ in parse.call_args_list]
+    assert texts and not any("schemes:" in text for text in texts)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        il.Scenario.parse(PUBLISHED).to_yaml(),
+        "# edited\nseed: 2\n",
+        "{ seed: 2,\nname: a }\n",
+        "seed: &same 2\nsweep:\n  repetitions: *same\n",
+        "faults:\n- at: 1s\n",
+    ],
+    ids=["resolved", "comment", "flow", "alias", "list"],
+)
+def test_a_scenario_read_by_section_is_the_same(text):
+    assert dict(sections.read(text)) == yaml.safe_load(text)
+
+
 @pytest.mark.long
 @pytest.mark.skipif(not shutil.which("pdflatex"), reason="needs LaTeX")
-def test_latex_sets_the_tables(study, tmp_path):
-    out, _ = study
-    tables = "".join(path.read_text(encoding="utf-8") for path in out.glob("*.tex"))
+def test_latex_sets_the_tables(study, names, tmp_path):
+    paths = [*study[0].glob("*.tex"), *names[0].glob("*.tex")]
+    tables = "".join(path.read_text(encoding="utf-8") for path in paths)
+    # It also sets every character for which a table does not ask for another engine.
+    characters = (tex.escape(chr(code)) for code in range(ord(" "), 0x3000))
+    tables += " ".join(text for text in characters if tex.note_engine(text) == text)
     head = r"\documentclass{article}\usepackage{booktabs}\begin{document}"
     text = head + tables + r"\end{document}"
     (tmp_path / "paper.tex").write_text(text, encoding="utf-8")

@@ -212,13 +212,23 @@ def test_a_percentage_has_no_quotes_and_its_fraction_beside_it(quick, tmp_path):
         ('"meter:run"', "meter:run"),
         ('"-3"', "-3"),
         ('"off"', "off"),
-        *((text, text) for text in ('"=1+1"', '"+/a"', '"null"', '"[a]"', '"a: b"', '" a"', '""')),
+        ('"[a]"', "[a]"),
+        ('"a: b"', "a: b"),
+        *((text, text) for text in ('"null"', '" a"', '""', '"\'a"')),
         (r'"a\x1b"', r'"a\x1b"'),
     ],
 )
 def test_a_text_keeps_only_the_quotes_that_it_needs(written, shown):
     assert cells([Point(1, {TOPIC: written}, "", "")]) == {1: {TOPIC: shown}}
     assert short_labels([written]) == {written: shown}
+
+
+@pytest.mark.parametrize("text", ["=1+1", "+/a"])
+def test_a_formula_keeps_its_quotes_only_in_a_csv_file(text):
+    written = f'"{text}"'
+
+    assert cells([Point(1, {TOPIC: written}, "", "")]) == {1: {TOPIC: written}}
+    assert short_labels([written]) == {written: text}
 
 
 def test_a_bare_zero_has_its_number_beside_it():

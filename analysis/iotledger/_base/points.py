@@ -93,18 +93,24 @@ def as_text_cell(cell: str) -> str:
 
 
 def unquoted(text: str) -> str:
-    """A swept value as `--set` takes it: `5%`, which a list in YAML has as `"5%"`.
+    """A swept value without YAML's quotes: `5%` or `[12]`, which a list in YAML has as `"5%"` and `"[12]"`.
 
-    A text keeps its quotes if it would be another value without them, or a formula in a spreadsheet.
+    A text keeps its quotes if a reader could not see all of it without them, or if it would read as no value.
     """
     if not text.startswith('"'):
         return text
     try:
         inner = yaml_texts(text)
-        is_plain = yaml_texts(inner) == inner and inner not in NULLS
     except yaml.YAMLError:
         return text
-    return inner if is_plain and inner.isprintable() and as_text_cell(inner) == inner else text
+    is_clear = inner.isprintable() and inner == inner.strip() and inner[:1] not in ("", '"', "'")
+    return inner if is_clear and inner not in NULLS else text
+
+
+def swept_cell(text: str) -> str:
+    """A swept value in a CSV file: without quotes, unless a spreadsheet would then take it for a formula."""
+    inner = unquoted(text)
+    return inner if as_text_cell(inner) == inner else text
 
 
 def _numeric_ending(texts: Sequence[str]) -> str | None:
@@ -131,7 +137,7 @@ def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
     for key in points[0].values if points else ():
         ending = _numeric_ending([point.values[key] for point in points])
         for point in points:
-            found[point.number][key] = unquoted(point.values[key])
+            found[point.number][key] = swept_cell(point.values[key])
             if ending:
                 found[point.number][f"{key}_{ending}"] = f"{parse_quantity(point.values[key])[0]:.12g}"
     return found

@@ -17,7 +17,7 @@ from urllib.parse import quote
 import pandas as pd
 
 from .._base import notebook
-from .._base.points import file_name
+from .._base.points import file_name, short_labels
 from .._base.text import WIDTH, listed, noun, percent, print_table
 from .._figures import report_page
 from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict
@@ -288,6 +288,9 @@ class MeasuredComparison(Comparison):
             name=f"{self.a.folder.resolve().name} and {self.path.name}",
             chapters=[("", sections)],
         )
+
+    def _label_cells(self, key: str) -> dict[str, str]:
+        return short_labels(self.table[key].unique())
 
     def _saved(self) -> pd.DataFrame:
         """A spreadsheet must not take the label of a round for a formula."""

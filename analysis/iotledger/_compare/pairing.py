@@ -9,7 +9,7 @@ import re
 from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base import passwords
-from .._base.points import ASKING, parse_quantity, unquoted, yaml_text, yaml_value
+from .._base.points import ASKING, parse_quantity, yaml_text, yaml_value
 from .._store.inputs import PART
 from .._store.stored import FORMAT, flat
 
@@ -133,7 +133,7 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
     for point in b.points:
         at.setdefault(place(b, point), []).append(point)
     pairs = [
-        Pair(point, other, {key: unquoted({**b.points[other], **values}[key]) for key in keys})
+        Pair(point, other, {key: {**b.points[other], **values}[key] for key in keys})
         for point, values in a.points.items()
         for other in at.get(place(a, point), ())
     ]

@@ -16,7 +16,7 @@ import pandas as pd
 
 from .._base import notebook
 from .._base.files import replacing
-from .._base.points import file_name, short_labels
+from .._base.points import file_name, short_labels, swept_cell
 from .._base.text import WIDTH
 from .._evaluation.samples import Samples
 from .._evaluation.value import Value
@@ -96,7 +96,7 @@ class Comparison:
                 for statistic in STATISTICS:
                     a = _evaluate(first, *name, statistic, pair.a)
                     b = _evaluate(second, *name, statistic, pair.b)
-                    place = (pair.a, pair.b, *pair.values.values())
+                    place = (pair.a, pair.b, *map(swept_cell, pair.values.values()))
                     rows.append((*place, *name, statistic, *_cells(a, b, is_paired)))
         table = pd.DataFrame(rows, columns=["point_a", "point_b", *self._keys, *COLUMNS])
         if table["ratio"].isna().all():
@@ -263,9 +263,12 @@ class Comparison:
 
     def _labelled(self, rows: pd.DataFrame) -> pd.DataFrame:
         """With short labels for swept lists and maps."""
-        return rows.assign(
-            **{key: rows[key].map(short_labels(self.table[key].unique())) for key in self._keys}
-        )
+        return rows.assign(**{key: rows[key].map(self._label_cells(key)) for key in self._keys})
+
+    def _label_cells(self, key: str) -> dict[str, str]:
+        """Return the label of each cell in the column of a swept key."""
+        labels = short_labels(pair.values[key] for pair in self._pairs)
+        return {swept_cell(text): label for text, label in labels.items()}
 
     def _marked(self, rows: pd.DataFrame) -> pd.DataFrame:
         """With what plots need: `marks`, such as `B: overloaded`, and whether `is_withheld`."""

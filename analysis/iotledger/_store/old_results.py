@@ -177,7 +177,7 @@ def _read_scenario(
         stand_ins[str(path)] = mention.value
         return str(path)
 
-    tree: Tree = yaml_value(mentions.replace(mentions.json_text(scenario), locate))
+    tree: Tree = yaml_value(mentions.replace(mentions.json_text(dict(scenario)), locate))
     tree.pop("sweep", None)
     for host in (tree.get("hosts") or {}).values():
         if host.get("profile") in stand_ins and ("battery" in host or "power" in host):

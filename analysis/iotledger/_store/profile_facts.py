@@ -123,7 +123,7 @@ def of_manifest(facts: Mapping[str, Any], scenario: Mapping[str, Any], folder: P
     if FIELD in facts:
         return RunFacts(facts[FIELD])
     # A C++ program's helpers have no scenario, and list their profiles under the keys of one.
-    texts = [mentions.json_text(scenario)]
+    texts = [mentions.json_text(dict(scenario))]
     for key, value in facts.get("profilesByKey", {}).items():
         for name in reversed(key.split(".")):
             value = {name: value}

@@ -130,6 +130,7 @@ def describe_start(steps: pd.DataFrame) -> str:
     return f"{opening}. They include opening a connection only over TCP with connection: new."
 
 
+@once
 def _find_parties(tables: Tables) -> pd.DataFrame:
     return tables.nodes[tables.nodes["section"] == SECTION]
 
@@ -158,11 +159,11 @@ def _make_cost_tables(tables: Tables) -> list[CostTable]:
 
 def _show_sequences(tables: Tables) -> Iterator[Section]:
     """Yield the chart of each scheme at the first point that simulates it, or else describes it."""
-    schemes = _read_schemes(tables)
-    for name in schemes.list_names():
-        steps = schemes.steps[schemes.steps["scheme"] == name]
-        steps = steps[steps["point"] == steps.loc[steps["simulated"].idxmax(), "point"]]
-        operations = schemes.operations.merge(steps[["point", "scheme", "step"]])
+    first_points = _find_simulated(tables).groupby("scheme")["point"].min()
+    for name, variants in _read_schemes(tables).variants.items():
+        point = first_points.get(name, variants[0].points[0])
+        variant = next(variant for variant in variants if point in variant.points)
+        steps, operations = variant.steps.assign(point=point), variant.operations
         drawn = []
         for step in steps.to_dict("records"):
             terms = scheme_costs.describe_operations(operations[operations["step"] == step["step"]])

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import csv
 import io
-import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Callable, Iterator, Mapping, Sequence
 
 import pandas as pd
 
+from .._base import latex
+from .._base.points import as_text_cell
 from .._base.text import digits, listed, setting
 from .._figures.report_page import Table
 
@@ -24,9 +26,6 @@ ORIGINS = {
     "published": "taken from published measurements",
     "estimated": "estimated, in whole or in part",
 }
-LATEX_WORDS = {"\\": r"\textbackslash{}", "~": r"\textasciitilde{}", "^": r"\textasciicircum{}"}
-LATEX_WORDS |= {"<": r"\textless{}", ">": r"\textgreater{}", "×": r"$\times$"}
-LATEX_WORDS |= {"[": "{[}", "|": r"\textbar{}"}  # a row cannot begin with a bracket
 
 Cell = str | int | float
 Rows = tuple[tuple[Cell, ...], ...]
@@ -88,10 +87,12 @@ class CostTable:
         return Table([column.head for column in self.columns], cells, texts)
 
     def to_csv(self) -> str:
-        """Return it with numbers in base units."""
+        """Return it for spreadsheets, with numbers in base units."""
         text = io.StringIO()
         writer = csv.writer(text, lineterminator="\n")
-        writer.writerows([[column.name for column in self.columns], *self.rows])
+        writer.writerow(column.name for column in self.columns)
+        for row in self.rows:
+            writer.writerow(as_text_cell(cell) if isinstance(cell, str) else cell for cell in row)
         return text.getvalue()
 
     def to_latex(self) -> str:
@@ -100,7 +101,7 @@ class CostTable:
         lines = [
             r"\begin{table}",
             r"\centering",
-            rf"\caption{{{_escape(self.title)}. {_escape(self.note)}}}",
+            rf"\caption{{{latex.escape(self.title)}. {latex.escape(self.note)}}}",
             rf"\label{{tab:{self.name}}}",
             rf"\begin{{tabular}}{{{''.join(column.latex for column in self.columns)}}}",
             r"\toprule",
@@ -109,34 +110,58 @@ class CostTable:
         for row in table.rows:
             lines += [r"\midrule"] if row[0] else []
             lines.append(_write_latex_row(row))
-        return "\n".join([*lines, r"\bottomrule", r"\end{tabular}", r"\end{table}", ""])
+        text = "\n".join([*lines, r"\bottomrule", r"\end{tabular}", r"\end{table}", ""])
+        return latex.note_engine(text)
+
+
+@dataclass(frozen=True)
+class Variant:
+    """A scheme as one or more points of a sweep describe it."""
+
+    steps: pd.DataFrame  # at the first of these points
+    operations: pd.DataFrame  # likewise
+    points: list[int] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
 class Schemes:
     """The described schemes of all points of a sweep."""
 
-    steps: pd.DataFrame  # with the column `point`
+    steps: pd.DataFrame  # with the column `point`, and in its order
     operations: pd.DataFrame  # likewise
     values: Mapping[int, Mapping[str, str]]  # the swept values of each point, by short name
 
     def list_names(self) -> list[str]:
-        """Return the schemes in the order in which the sweep names them, and then the others."""
-        described = list(self.steps["scheme"].unique())
-        swept = [values.get("scheme") for values in self.values.values()]
-        return [name for name in dict.fromkeys([*swept, *described]) if name in described]
+        """Return the schemes in the order in which the sweep runs them, and then the others."""
+        simulated = self.steps.loc[self.steps["simulated"] == 1, "scheme"]
+        return list(dict.fromkeys([*simulated, *self.steps["scheme"].unique()]))
+
+    @cached_property
+    def variants(self) -> dict[str, list[Variant]]:
+        """The different descriptions of each scheme. Every point describes all, mostly alike."""
+        operations = _split_by_scheme(self.operations)
+        found: dict[str, dict[tuple[Rows, Rows], Variant]] = {}
+        for (point, name), (places, cells) in _split_by_scheme(self.steps).items():
+            operation_places, operation_cells = operations.get((point, name), ([], ()))
+            known = found.setdefault(name, {})
+            if (cells, operation_cells) not in known:
+                known[cells, operation_cells] = Variant(
+                    self.steps.iloc[places], self.operations.iloc[operation_places]
+                )
+            known[cells, operation_cells].points.append(point)
+        return {name: list(found[name].values()) for name in self.list_names()}
 
     def make_tables(self) -> list[CostTable]:
         """Return the computation costs and the communication costs."""
-        computation = self._compare(self._list_computations)
+        computation = self._compare(_list_computations)
         note = "Median times on each party's host."
         if (self.operations["origin"] == "estimated").any():
             note += f" The cost of an operation with {ESTIMATED} is an estimate."
         omitted = ["acknowledgments", "retransmissions", "TCP's handshake"]
-        if "tls" in self.list_names():
+        if "tls" in self.variants:
             omitted.append("TLS's session tickets")
         wire = f"Bytes on the wire are those of the IP packets, without {listed(omitted)}."
-        communication = self._compare(self._list_messages)
+        communication = self._compare(_list_messages)
         return [
             CostTable("computation-costs", "Computation costs", note, COMPUTATION, computation),
             CostTable(
@@ -144,15 +169,16 @@ class Schemes:
             ),
         ]
 
-    def _compare(self, list_rows: Callable[[pd.DataFrame], Iterator[tuple[Cell, ...]]]) -> Rows:
+    def _compare(self, list_rows: Callable[[Variant], Iterator[tuple[Cell, ...]]]) -> Rows:
         """Return the rows of each scheme, once for all points at which they are the same."""
         rows: list[tuple[Cell, ...]] = []
-        for name in self.list_names():
-            variants: dict[Rows, list[int]] = {}
-            for point, steps in self.steps[self.steps["scheme"] == name].groupby("point"):
-                variants.setdefault(tuple(list_rows(steps)), []).append(int(point))
-            for variant, label in zip(variants, self._label(name, list(variants.values()))):
-                rows += [(label, *row) for row in variant]
+        for name, variants in self.variants.items():
+            points: dict[Rows, list[int]] = {}
+            for variant in variants:
+                points.setdefault(tuple(list_rows(variant)), []).extend(variant.points)
+            labels = self._label(name, [sorted(group) for group in points.values()])
+            for alike, label in zip(points, labels):
+                rows += [(label, *row) for row in alike]
         return tuple(rows)
 
     def _label(self, name: str, groups: Sequence[Sequence[int]]) -> list[str]:
@@ -170,20 +196,31 @@ class Schemes:
             for group in texts
         ]
 
-    def _list_computations(self, steps: pd.DataFrame) -> Iterator[tuple[Cell, ...]]:
-        point, scheme = steps.iloc[0][["point", "scheme"]]
-        rows = self.operations
-        rows = rows[(rows["point"] == point) & (rows["scheme"] == scheme)]
-        for party, of_party in steps.groupby("party", sort=False):
-            operations = describe_operations(rows[rows["party"] == party])
-            yield str(party), operations, round(of_party["time_s"].sum(), 9)
-        yield ALL_PARTIES, "", round(steps["time_s"].sum(), 9)
 
-    @staticmethod
-    def _list_messages(steps: pd.DataFrame) -> Iterator[tuple[Cell, ...]]:
-        messages = steps[steps["to"] != ""]
-        bits = [int(size) for size in messages["bits"]]
-        yield " + ".join(map(str, bits)), len(bits), sum(bits), int(messages["wire_bytes"].sum())
+def _split_by_scheme(rows: pd.DataFrame) -> dict[tuple[int, str], tuple[list[int], Rows]]:
+    """Return the places of the rows of each point and scheme, and the cells that describe it."""
+    described = rows.drop(columns=["point", "run", "simulated"], errors="ignore").fillna(0)
+    cells = list(described.itertuples(index=False, name=None))
+    places: dict[tuple[int, str], list[int]] = {}
+    for place, owner in enumerate(zip(rows["point"], rows["scheme"])):
+        places.setdefault(owner, []).append(place)
+    return {
+        owner: (owned, tuple(cells[place] for place in owned)) for owner, owned in places.items()
+    }
+
+
+def _list_computations(variant: Variant) -> Iterator[tuple[Cell, ...]]:
+    rows = variant.operations
+    for party, of_party in variant.steps.groupby("party", sort=False):
+        operations = describe_operations(rows[rows["party"] == party])
+        yield str(party), operations, round(of_party["time_s"].sum(), 9)
+    yield ALL_PARTIES, "", round(variant.steps["time_s"].sum(), 9)
+
+
+def _list_messages(variant: Variant) -> Iterator[tuple[Cell, ...]]:
+    messages = variant.steps[variant.steps["to"] != ""]
+    bits = [int(size) for size in messages["bits"]]
+    yield " + ".join(map(str, bits)), len(bits), sum(bits), int(messages["wire_bytes"].sum())
 
 
 def describe_operations(rows: pd.DataFrame) -> str:
@@ -212,11 +249,4 @@ def describe_origins(rows: pd.DataFrame) -> Iterator[str]:
 
 
 def _write_latex_row(cells: Sequence[str]) -> str:
-    return " & ".join(map(_escape, cells)) + r" \\"
-
-
-def _escape(text: str) -> str:
-    """Return a text in which LaTeX finds no command."""
-    return re.sub(
-        r"^\[|[\\~^<>×&%$#_{}|]", lambda match: LATEX_WORDS.get(match[0], f"\\{match[0]}"), text
-    )
+    return " & ".join(map(latex.escape, cells)) + r" \\"

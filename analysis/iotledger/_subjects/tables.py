@@ -17,7 +17,7 @@ from typing import IO, Any, Iterable, Iterator, Mapping, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base import interrupts
+from .._base import interrupts, sections
 from .._base.described import FAULTS, TABLES
 from .._base.frames import condensed, extended, joined, places, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
@@ -105,7 +105,7 @@ class Tables:
             path = self._folder_of(point) / "scenario.yaml"
             text = point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")
             is_run = not text and len(self.points) == 1 and (self.folder / "manifest.json").is_file()
-            self._scenarios[number] = (manifest.load(self.folder).get("scenario") if is_run else yaml_value(text)) or {}
+            self._scenarios[number] = (manifest.load(self.folder).get("scenario") if is_run else sections.read(text)) or {}
         return self._scenarios[number]
 
     def is_written(self, number: int, key: str) -> bool:
