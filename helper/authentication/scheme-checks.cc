@@ -25,19 +25,22 @@ namespace iotledger
 namespace
 {
 
-/// @return the hosts of a party's nodes whose profiles could be read, each with that profile.
-std::vector<std::pair<const HostPlacement*, std::shared_ptr<const CryptoProfile>>>
-ListPartyHosts(ScenarioPoint& point, const std::string& party)
+/// The hosts of a party's nodes whose profiles could be read, each with that profile.
+using PartyHosts =
+    std::vector<std::pair<const HostPlacement*, std::shared_ptr<const CryptoProfile>>>;
+
+/// @param index of all hosts
+PartyHosts
+ListPartyHosts(ScenarioPoint& point, const NodeIndex& index, const std::string& party)
 {
     const auto& hosts = point.Get<NetworkSettings>().hosts;
-    const NodeIndex index(hosts);
     std::set<std::size_t> places;
     for (const auto& node : NameNodes(party, point.Get<AuthenticationSettings>().parties.at(party)))
     {
         places.insert(index.FindFirst(node).value_or(hosts.size() - 1));
     }
     const auto& profiles = point.GetCache<CryptoProfiles>();
-    std::vector<std::pair<const HostPlacement*, std::shared_ptr<const CryptoProfile>>> found;
+    PartyHosts found;
     for (const std::size_t place : places)
     {
         if (const auto profile = profiles.find(hosts[place].profile); profile != profiles.end())
@@ -91,7 +94,7 @@ FindUnknownOperations(const ScenarioPoint& point,
 
 /// Refuses post-quantum TLS if a host of @p party lacks its times.
 void
-CheckTlsTimes(ScenarioPoint& point, const std::string& party, bool isServer)
+CheckTlsTimes(ScenarioPoint& point, const NodeIndex& index, const std::string& party, bool isServer)
 {
     const auto group = ParseTlsGroup(point.GetText("network.tls.group")).value_or(TlsGroup{});
     const auto* kem = GetTlsGroupParts(group).kem;
@@ -114,7 +117,7 @@ CheckTlsTimes(ScenarioPoint& point, const std::string& party, bool isServer)
         {
             point.Refuse("network.tls.version", "1.3 with " + point.GetText(key));
         }
-        for (const auto& [host, profile] : ListPartyHosts(point, party))
+        for (const auto& [host, profile] : ListPartyHosts(point, index, party))
         {
             if (!profile->Has(operation))
             {
@@ -130,9 +133,8 @@ CheckTlsTimes(ScenarioPoint& point, const std::string& party, bool isServer)
 
 /// Warns if the tables of costs, which use a party's first node, do not hold for all its nodes.
 void
-WarnOfUnlikeHosts(ScenarioPoint& point, const std::string& party)
+WarnOfUnlikeHosts(ScenarioPoint& point, const std::string& party, const PartyHosts& hosts)
 {
-    const auto hosts = ListPartyHosts(point, party);
     const auto differs = [&hosts](const auto& other) {
         const HostPlacement& first = *hosts.front().first;
         return first.profile != other.first->profile || first.speed != other.first->speed ||
@@ -173,15 +175,17 @@ void
 CheckSchemeCosts(ScenarioPoint& point)
 {
     const auto& settings = point.Get<AuthenticationSettings>();
+    const NodeIndex index(point.Get<NetworkSettings>().hosts);
     std::vector<Diagnostic> errors;
     for (const auto& [party, count] : settings.parties)
     {
-        for (const auto& [host, profile] : ListPartyHosts(point, party))
+        const auto hosts = ListPartyHosts(point, index, party);
+        for (const auto& [host, profile] : hosts)
         {
             const auto unknown = FindUnknownOperations(point, party, *host, profile);
             errors.insert(errors.end(), unknown.begin(), unknown.end());
         }
-        WarnOfUnlikeHosts(point, party);
+        WarnOfUnlikeHosts(point, party, hosts);
     }
     if (!errors.empty())
     {
@@ -189,8 +193,8 @@ CheckSchemeCosts(ScenarioPoint& point)
     }
     if (settings.chosen == AuthenticationSettings::TLS)
     {
-        CheckTlsTimes(point, settings.device, false);
-        CheckTlsTimes(point, settings.tlsServer, true);
+        CheckTlsTimes(point, index, settings.device, false);
+        CheckTlsTimes(point, index, settings.tlsServer, true);
     }
     std::vector<std::string> used;
     for (const auto& [name, scheme] : settings.schemes)

@@ -47,17 +47,20 @@ ReadGivenCosts(const ScenarioFields& fields, const std::string& field, GivenCost
     }
 }
 
+/// @param roles of @p parts, sorted by name
 HostPlacement
-ReadHost(ScenarioFields& fields, const ScenarioFields& scenario, const ScenarioParts& parts)
+ReadHost(ScenarioFields& fields,
+         const ScenarioFields& scenario,
+         const ScenarioParts& parts,
+         const std::vector<NodeRole>& roles)
 {
-    const auto roles = parts.GetRoles();
     const bool hasLedger = parts.Has("fabric");
     HostPlacement host;
     host.name = fields.GetLabel();
-    const auto role = std::find_if(roles.begin(), roles.end(), [&host](const auto& own) {
-        return own.name == host.name;
+    const auto role = std::partition_point(roles.begin(), roles.end(), [&host](const auto& own) {
+        return own.name < host.name;
     });
-    host.isRole = role != roles.end();
+    host.isRole = role != roles.end() && role->name == host.name;
     if (host.isRole && fields.Find("nodes"))
     {
         fields.Refuse("nodes",
@@ -190,8 +193,9 @@ std::vector<HostPlacement>
 ReadHosts(const ScenarioFields& scenario, const ScenarioParts& parts)
 {
     std::vector<HostPlacement> hosts;
+    const auto roles = parts.GetRoles();
     scenario.AttemptEach("hosts", [&](ScenarioFields& entry) {
-        hosts.push_back(ReadHost(entry, scenario, parts));
+        hosts.push_back(ReadHost(entry, scenario, parts, roles));
     });
     if (hosts.empty() && scenario.IsDoubted("hosts"))
     {
