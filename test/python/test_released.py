@@ -27,8 +27,8 @@ sys.path.insert(0, str(RELEASED))
 
 
 def marked(releases):
-    """The releases as parameters. What d1a68f24 left is much like the next one's, so it is in the long suite."""
-    return [pytest.param(name, marks=[pytest.mark.long] if name == "d1a68f24" else []) for name in releases]
+    """The releases as parameters. Those that left much the same as the next one are in the long suite."""
+    return [pytest.param(name, marks=[pytest.mark.long] * (name in ("d1a68f24", "700f59d2"))) for name in releases]
 
 
 @pytest.fixture(params=marked(RELEASES))
@@ -58,6 +58,8 @@ def test_results_open_whole(stored):
     result, there = il.Result(stored / "result"), tables_in(stored / "result")
     assert len(result.manifest["points"]) >= 2
     for name in there:
+        if name.endswith("-costs"):  # for readers; the tables scheme_steps and scheme_operations have their figures
+            continue
         table, opened = as_documented(stored / "result" / f"{name}.csv"), getattr(result, name)
         if name == "state":
             opened = opened.astype({"key": table["key"].dtype})  # composite keys are categories
@@ -86,8 +88,10 @@ def test_sweeps_go_on_and_are_found_done(stored, quick):
     assert result.operations["point"].nunique() == len(result.manifest["points"])
 
 
+@pytest.mark.parametrize("stored", marked(["10c2fa7", "4475637", "b5a53e74", "d7b8fd1f", "d1a68f24", "700f59d2"]),
+                         indirect=True)
 def test_a_stored_sweep_resumes_with_the_broker_that_it_began_with(stored):
-    """Every release here had mosquitto 2.0.11, the first two without a key for it."""
+    """These releases had mosquitto 2.0.11, the first two without a key for it."""
     scenario = il.Scenario.load(stored / "sweep.yaml")
 
     with pytest.warns(UserWarning, match="mqtt.mosquitto: 2.0.11 there, 2.0.22 here"):
@@ -189,7 +193,7 @@ def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_plac
     assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
 
 
-WITH_STUDIES = pytest.mark.parametrize("stored", marked(["d7b8fd1f", "d1a68f24", "700f59d2"]),
+WITH_STUDIES = pytest.mark.parametrize("stored", marked(["d7b8fd1f", "d1a68f24", "700f59d2", "c84d85d5"]),
                                        indirect=True)  # traces, sensitivity, --json
 
 
@@ -211,6 +215,8 @@ def fields_in(value, path=""):
 def test_commands_go_on_in_stored_folders_and_print_the_same_json_fields(stored, command, monkeypatch, capfd):
     monkeypatch.chdir(stored)
     then = json.loads((stored / "json" / f"{command[0]}.json").read_text(encoding="utf-8"))
+    if then.get("advice"):
+        monkeypatch.delenv("IOT_LEDGER_NO_ADVICE")
 
     assert cli.main([*command, "--json"]) == 0
 
@@ -229,7 +235,8 @@ def test_the_trust_of_a_stored_result_names_the_same_costs(stored):
     assert {cost.title for cost in today.costs} == titles
 
 
-WITH_RECORDS = pytest.mark.parametrize("stored", ["d1a68f24", "700f59d2"], indirect=True)  # iot-ledger-run, explore
+WITH_RECORDS = pytest.mark.parametrize("stored", marked(["d1a68f24", "700f59d2", "c84d85d5"]),
+                                       indirect=True)  # iot-ledger-run, explore
 
 
 @WITH_RECORDS
@@ -287,7 +294,8 @@ def test_a_fitted_profile_with_or_without_a_format_is_the_start_of_another_fit(s
     assert il.Scenario.load(stored / "sweep.yaml").set("fabric.costs", str(path)).get("fabric.costs") == str(path)
 
 
-WITH_STAGES = pytest.mark.parametrize("stored", ["700f59d2"], indirect=True)  # --precision, and two more sweeps
+WITH_STAGES = pytest.mark.parametrize("stored", marked(["700f59d2", "c84d85d5"]),
+                                      indirect=True)  # --precision, and two more sweeps
 PRECISION = ["run", "queue.yaml", "--precision", "1%", "--budget", "1.7s"]  # the command that made them
 
 
@@ -343,7 +351,7 @@ def test_a_stored_sweep_resumes_with_its_finished_runs(stored, name, runs, quick
     assert result.telemetry.groupby(["point", "run"]).ngroups == runs
 
 
-@WITH_STAGES
+@pytest.mark.parametrize("stored", ["700f59d2"], indirect=True)  # it stored defaults that depend on a swept key
 def test_a_stored_sweep_with_other_points_does_not_replace_its_own_runs(stored, capfd):
     folder = stored / "qos"
     finished = runs_in(folder)
@@ -361,6 +369,70 @@ def test_a_stored_sweep_over_qos_loses_messages_only_at_qos_0(stored):
     loss = (rows["outcome"] != "ok").groupby(rows["qos"]).mean()
 
     assert loss.to_dict() == {0: 5 / 20, 1: 0}  # the subscriber is down for 5 of 20 s
+
+
+WITH_ADVICE = pytest.mark.parametrize("stored", ["c84d85d5"], indirect=True)  # advice.json, a grown sweep, schemes
+
+
+@WITH_ADVICE
+def test_stored_advice_is_read_whole(stored):
+    then = json.loads((stored / "advice" / "advice.json").read_text(encoding="utf-8"))
+
+    answer = il.Result(stored / "advice").answer
+
+    assert answer.advice.key == "network.links[0].rate" and "twice network.links[0].rate" in answer.bottleneck
+    today = answer.advice.to_dict()
+    assert fields_in(then) <= fields_in(today) and len(today["experiments"]) == 4
+    for old, new in zip([then["baseline"], *then["experiments"]], [today["baseline"], *today["experiments"]]):
+        assert old.items() <= new.items()
+
+
+@pytest.mark.long
+@WITH_ADVICE
+def test_a_run_with_stored_advice_prints_the_same_json_fields(stored, monkeypatch, capfd):
+    monkeypatch.chdir(stored)
+    then = json.loads((stored / "json" / "advice.json").read_text(encoding="utf-8"))
+    finished = runs_in(stored / "advice")
+
+    assert cli.main(["run", "advice.yaml", "--advice", "--keep", "--out", "advice", "--json"]) == 0
+
+    today = json.loads(capfd.readouterr().out)
+    assert fields_in(then) <= fields_in(today) and today["advice"]["key"] == then["advice"]["key"]
+    assert finished.items() <= runs_in(stored / "advice").items()
+
+
+@WITH_ADVICE
+def test_a_grown_sweep_has_each_run_at_its_delay(stored):
+    rows = il.Result(stored / "grown").telemetry
+
+    latencies = rows.groupby(["network.link.delay_s", "run"])["latency_s"].mean()
+
+    assert list(latencies) == pytest.approx([0.001, 0.001, 0.005, 0.005, 0.009, 0.009], abs=1e-4)
+
+
+@pytest.mark.long
+@WITH_ADVICE
+@pytest.mark.parametrize("delays", [["1ms", "5ms", "9ms"], ["1ms", "3ms", "5ms", "9ms"]], ids=["resumes", "grows"])
+def test_a_grown_sweep_keeps_its_runs(stored, delays):
+    finished = set(runs_in(stored / "grown").values())
+    scenario = il.Scenario.load(stored / "grown.yaml", {"sweep.network.link.delay": delays})
+
+    rows = il.sweep(scenario, out=stored / "grown", keep=True).telemetry
+
+    assert len(finished) == 6 and finished <= set(runs_in(stored / "grown").values())
+    assert rows.groupby(["point", "run"]).ngroups == 2 * len(delays)
+    assert list(rows["latency_s"]) == pytest.approx(list(rows["network.link.delay_s"]), abs=1e-4)
+
+
+@pytest.mark.long
+@WITH_ADVICE
+def test_the_cost_tables_of_stored_schemes_are_written_again(stored):
+    paths = sorted((stored / "result").glob("*-costs.*"))
+    then = [path.read_text(encoding="utf-8") for path in paths]
+
+    assert cli.main(["report", str(stored / "result")]) == 0
+
+    assert len(then) == 4 and [path.read_text(encoding="utf-8") for path in paths] == then
 
 
 def test_public_tuples_keep_their_length_and_order():
