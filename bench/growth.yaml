@@ -58,6 +58,11 @@ multiplied:
     key: authentication.schemes
     entry: "[{ from: sensor, to: gateway, size: 8B }, { from: gateway, to: server, size: 8B }]"
     size: 10
+  parties of an authentication:
+    key: authentication.parties
+    entry: "1"
+    with: { authentication.schemes: "{ ours: [{ from: eaaa, to: eaab, size: 8B }] }" }
+    size: 100
   bridged brokers: { key: mqtt.bridgedBrokers, value: <N>, size: 20 }
   clients of a ledger: { key: workload.clients, value: <N>, size: 20 }
   sweep points: { key: sweep.seed, entry: <n>, size: 20, with: { traffic.publishers.count: 2 } }

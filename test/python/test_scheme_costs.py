@@ -144,7 +144,7 @@ def test_a_name_that_yaml_must_quote_has_one_spelling(names):
     out, printed = names
 
     checked = call("check", "names.yaml", cwd=out.parent)[0]
-    compared, _, code = call("compare", "out", "out", "--all", "--out", "same", cwd=out.parent)
+    compared, _, code = call("compare", "out", "out", "--out", "same", cwd=out.parent)
 
     assert code == 0 and all("[12]" in text for text in (printed, checked, compared))
     assert not re.search('"(.12|=ours)', printed + checked + compared)
