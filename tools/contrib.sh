@@ -83,7 +83,29 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
             done
         }
         PYTHONDONTWRITEBYTECODE=1 "$python" -m pytest --quiet -p no:cacheprovider \
-            --junitxml="$1-tree.xml" "$root/test/contrib" || status=1
+            --junitxml="$1-tree.xml" "$root/test/contrib/test_tree.py" || status=1
         exit $status
+    )
+}
+
+# Configures a tree with all modules of ns-3, and has the compiler check the module's sources there. Nothing is built.
+test_contrib_syntax() { # test_contrib_syntax REPORT (without .xml) NS3
+    local tree=$contrib/syntax/${2//\//_}
+    link_tree "$2" "$tree"
+    (
+        cd "$tree" || exit 1
+        leave_conda
+        PATH=/usr/bin:$PATH
+        is_configured "$PWD" "$PWD/cmake-cache" || rm -rf -- cmake-cache build
+        {
+            # The debug profile has assertions, logging, and warnings as errors.
+            "$python" ns3 configure -G Ninja -d debug --disable-gtk --enable-tests --enable-examples \
+                --filter-module-examples-and-tests=iot-ledger -- -DNS3_PRECOMPILE_HEADERS=OFF -DNS3_CCACHE=OFF \
+                -DCMAKE_EXPORT_COMPILE_COMMANDS=ON "-DIOT_LEDGER_PYTHON=$python" &&
+                ninja -C cmake-cache iot-ledger-protos
+        } >configure.log 2>&1 || { cat configure.log && exit 1; }
+        echo "iot-ledger: checking the sources in the ns-3 tree (a few minutes)" >&2
+        PYTHONDONTWRITEBYTECODE=1 "$python" -m pytest --quiet -p no:cacheprovider \
+            --junitxml="$1.xml" "$root/test/contrib/test_syntax.py"
     )
 }
