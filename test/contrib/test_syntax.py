@@ -18,8 +18,11 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path.cwd() / "cmake-cache"
 FOLDERS = ("bench", "bindings", "compatibility", "examples", "helper", "model", "test", "utils")
-# These need the headers of SimGrid and of clang's libFuzzer.
-LEFT_OUT = (ROOT / "bench" / "simgrid-round.cc", *(ROOT / "test" / "fuzz").glob("*.cc"))
+LEFT_OUT = (
+    ROOT / "bench" / "simgrid-round.cc",  # needs SimGrid
+    *ROOT.glob("test/fuzz/*.cc"),  # need the headers of clang's libFuzzer
+    *ROOT.glob("test/released/*/*.cc"),  # use the module's deprecated names on purpose
+)
 
 
 @dataclass(frozen=True)
