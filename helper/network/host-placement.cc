@@ -59,17 +59,20 @@ ReadGivenCosts(const ScenarioFields& fields, const std::string& field)
     return costs;
 }
 
+/// @param roles of @p parts, sorted by name
 HostPlacement
-ReadHost(ScenarioFields& fields, const ScenarioFields& scenario, const ScenarioParts& parts)
+ReadHost(ScenarioFields& fields,
+         const ScenarioFields& scenario,
+         const ScenarioParts& parts,
+         const std::vector<NodeRole>& roles)
 {
-    const auto roles = parts.GetRoles();
     const bool hasLedger = parts.Has("fabric");
     HostPlacement host;
     host.name = fields.GetLabel();
-    const auto role = std::find_if(roles.begin(), roles.end(), [&host](const auto& own) {
-        return own.name == host.name;
+    const auto role = std::partition_point(roles.begin(), roles.end(), [&host](const auto& own) {
+        return own.name < host.name;
     });
-    host.isRole = role != roles.end();
+    host.isRole = role != roles.end() && role->name == host.name;
     if (host.isRole && fields.Find("nodes"))
     {
         fields.Refuse("nodes",
@@ -201,9 +204,10 @@ std::vector<HostPlacement>
 ReadHosts(const ScenarioFields& scenario, const ScenarioParts& parts)
 {
     std::vector<HostPlacement> hosts;
+    const auto roles = parts.GetRoles();
     const auto costs = ReadGivenCosts(scenario, "crypto.operations");
     scenario.AttemptEach("hosts", [&](ScenarioFields& entry) {
-        auto& host = hosts.emplace_back(ReadHost(entry, scenario, parts));
+        auto& host = hosts.emplace_back(ReadHost(entry, scenario, parts, roles));
         host.operations = OverrideGivenCosts(costs, host.operations);
     });
     if (hosts.empty() && scenario.IsDoubted("hosts"))
