@@ -7,10 +7,8 @@
 #ifndef OMISSIONS_H
 #define OMISSIONS_H
 
-#include "ns3/scenario-error.h"
+#include "ns3/omission-list.h"
 
-#include <set>
-#include <string>
 #include <vector>
 
 namespace ns3
@@ -23,7 +21,8 @@ class ScenarioPoint;
 /**
  * @ingroup iot-ledger
  * @brief Warns of what the manual lists as left out, if a scenario's keys show that its results
- * depend on it. doc/trust.rst lists the omissions.
+ * depend on it. doc/trust.rst lists the omissions. The OmissionRecorder warns of those that only a
+ * run shows.
  */
 class Omissions
 {
@@ -35,8 +34,7 @@ class Omissions
     const std::vector<Diagnostic>& GetDiagnostics() const;
 
   private:
-    std::vector<Diagnostic> m_warnings;
-    std::set<std::string> m_reported; //!< the omissions that have a warning
+    OmissionList m_list;
 };
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #include "result-record.h"
 
 #include "ns3/diagnostic-code.h"
+#include "ns3/omission-list.h"
 #include "ns3/resolved-yaml.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/scenario-point.h"
@@ -266,9 +267,7 @@ ResultRecorder::Run(const Scenario& point,
     auto statistics = Simulation(point.GetPoint(), run, traces).Run(folder);
 
     auto diagnostics = m_warnings;
-    diagnostics.insert(diagnostics.end(),
-                       statistics.diagnostics.begin(),
-                       statistics.diagnostics.end());
+    AppendRunWarnings(diagnostics, statistics.diagnostics);
     const auto toLine = [](const Diagnostic& warning) { return ToJsonString(warning.ToString()); };
     WriteRecordFile(path,
                     {

@@ -328,6 +328,16 @@ class AuthenticationSection : public Section
     {
         DescribeSchemes(point, network);
     }
+
+    void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
+    {
+        ReviewScheme(point, warnings);
+    }
+
+    void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
+    {
+        DescribeSchemeLoad(point, load);
+    }
 };
 
 const AuthenticationSection AUTHENTICATION_SECTION("authentication");

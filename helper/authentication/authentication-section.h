@@ -23,6 +23,9 @@ namespace iotledger
 
 class NetworkDescription;
 class ScenarioPoint;
+struct Diagnostic;
+struct OfferedLoad;
+struct SchemeStepRow;
 
 /// What the section `authentication` says. Internal.
 struct AuthenticationSettings
@@ -59,6 +62,16 @@ void CheckSchemeCosts(ScenarioPoint& point);
 /// Adds scheme_steps.csv and scheme_operations.csv, which need no simulation, to a description.
 /// Internal.
 void DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network);
+
+/// @return the rows of scheme_steps.csv for the scheme to simulate. Internal.
+std::vector<SchemeStepRow> ListChosenSteps(const ScenarioPoint& point);
+
+/// Warns of nodes that no authentication reaches together, and of a timeout that the steps alone
+/// exceed. Internal.
+void ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings);
+
+/// Adds the messages of the scheme to simulate. Internal.
+void DescribeSchemeLoad(const ScenarioPoint& point, OfferedLoad& load);
 
 } // namespace iotledger
 } // namespace ns3

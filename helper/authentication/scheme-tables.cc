@@ -10,6 +10,7 @@
 #include "ns3/mqtt-carrier.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/network-description.h"
+#include "ns3/network-section.h"
 #include "ns3/operation-cost.h"
 #include "ns3/scenario-point.h"
 #include "ns3/tls-flights.h"
@@ -34,9 +35,9 @@ constexpr double MEDIAN = 0.5;
 class SchemeTables
 {
   public:
-    SchemeTables(const ScenarioPoint& point, const NetworkDescription& network)
+    explicit SchemeTables(const ScenarioPoint& point)
         : m_point(point),
-          m_network(network),
+          m_hosts(point.Get<NetworkSettings>().hosts),
           m_mtu(static_cast<uint32_t>(point.GetSize("network.mtu")))
     {
     }
@@ -100,7 +101,8 @@ class SchemeTables
   private:
     const HostPlacement& GetHost(const std::string& party) const
     {
-        return *m_network.Get(party + "1").host;
+        const auto& hosts = m_point.Get<NetworkSettings>().hosts;
+        return hosts[m_hosts.FindFirst(party + "1").value_or(hosts.size() - 1)];
     }
 
     const std::shared_ptr<const CryptoProfile>& GetProfile(const std::string& party)
@@ -184,7 +186,7 @@ class SchemeTables
     }
 
     const ScenarioPoint& m_point;
-    const NetworkDescription& m_network;
+    NodeIndex m_hosts;
     uint32_t m_mtu;                                                         //!< [B]
     std::map<std::string, std::shared_ptr<const CryptoProfile>> m_profiles; //!< by name or path
     std::size_t m_firstOfStep{0}; //!< the place in `computations` where the latest step begins
@@ -196,7 +198,7 @@ void
 DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network)
 {
     const auto& settings = point.Get<AuthenticationSettings>();
-    SchemeTables tables(point, network);
+    SchemeTables tables(point);
     for (const auto& [name, scheme] : settings.schemes)
     {
         tables.AddScheme(name, scheme);
@@ -207,6 +209,22 @@ DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network)
     }
     network.AddRows(std::move(tables.steps));
     network.AddRows(std::move(tables.computations));
+}
+
+std::vector<SchemeStepRow>
+ListChosenSteps(const ScenarioPoint& point)
+{
+    const auto& settings = point.Get<AuthenticationSettings>();
+    SchemeTables tables(point);
+    if (settings.chosen == AuthenticationSettings::TLS)
+    {
+        tables.AddTls(settings.device, settings.tlsServer);
+    }
+    else
+    {
+        tables.AddScheme(settings.chosen, settings.schemes.at(settings.chosen));
+    }
+    return std::move(tables.steps);
 }
 
 } // namespace iotledger

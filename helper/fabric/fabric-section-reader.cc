@@ -27,6 +27,8 @@
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/node-plan.h"
+#include "ns3/offered-load.h"
+#include "ns3/omission-list.h"
 #include "ns3/ordering-settings.h"
 #include "ns3/platform-chaincode.h"
 #include "ns3/rate-recording.h"
@@ -318,6 +320,51 @@ AssignLedgerNodes(const ScenarioPoint& point, NodePlan& plan)
     }
 }
 
+/// @return whether a controller, or one that it consists of, is of a type.
+bool
+UsesController(const RateControlSpec& control, const std::string& type)
+{
+    const auto& parts = control.controllers;
+    return control.type == type || std::any_of(parts.begin(), parts.end(), [&](const auto& part) {
+               return UsesController(part, type);
+           });
+}
+
+/// Warns of ledgers and rounds that a real Fabric or Caliper runs in another way.
+void
+ReviewLedger(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    const auto& ledger = point.Get<LedgerSettings>();
+    // A gateway finds another organization's endorsers only through an anchor peer, to which all
+    // peers of its organization connect (gossip/gossip/gossip_impl.go, learnAnchorPeers).
+    const auto entries = point.GetEntries("fabric.organizations");
+    std::size_t committing = 0; // organizations that have such peers
+    for (std::size_t place = 0; place < ledger.organizations.size(); ++place)
+    {
+        const auto& organization = ledger.organizations[place];
+        if (organization.CountEndorsingPeers() < organization.peers && ++committing == 2)
+        {
+            warnings.push_back(OmissionList::MakeWarning(
+                entries.at(place).GetLocation("endorsingPeers"),
+                entries.at(place).GetName("endorsingPeers"),
+                "the gossip of committing peers with anchor peers. Real ones contact their "
+                "organization's anchor peers, which several organizations need, so they use more "
+                "CPU time unless a firewall stops them; remove endorsingPeers to include it"));
+        }
+    }
+    for (const auto& round : ledger.workload.rounds)
+    {
+        if (UsesController(round.rateControl, "fixed-feedback-rate"))
+        {
+            warnings.push_back(OmissionList::MakeWarning(
+                point.GetLocation("workload.rounds"),
+                "workload.rounds",
+                "the code of Caliper 0.5's fixed-feedback-rate, which exceeds tps while few "
+                "transactions are unfinished. The simulated controller follows its documentation"));
+        }
+    }
+}
+
 class FabricSection : public Section
 {
   public:
@@ -447,6 +494,23 @@ class FabricSection : public Section
                 }
             }
         }
+    }
+
+    void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
+    {
+        ReviewLedger(point, warnings);
+    }
+
+    void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
+    {
+        double rate = 0; // [1/s] of the fastest round
+        for (const auto& round : point.Get<LedgerSettings>().workload.rounds)
+        {
+            const auto asked = round.rateControl.GetAskedRate(round.txNumber == 0);
+            rate = std::max(rate, round.isReported ? asked.value_or(0) : 0);
+        }
+        const double clients = std::max(1.0, point.GetNumber("workload.clients"));
+        load.nodes["workload.clients"].byteRate = rate * NodeLoad::LEDGER_CALL_BYTES / clients;
     }
 
     void DescribeCosts(const ScenarioPoint& point,

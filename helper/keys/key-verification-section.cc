@@ -11,6 +11,7 @@
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/node-plan.h"
+#include "ns3/offered-load.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
@@ -373,6 +374,26 @@ class KeyVerificationSection : public Section
         if (point.Has("keyLedger"))
         {
             plan.AssignLedgerClients("device");
+        }
+    }
+
+    void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
+    {
+        constexpr double HEADERS = 40; // [B] of IPv4 and TCP, which each message has at least
+        auto& own = load.nodes[KEYS + "devices"];
+        own.largestMessage = point.GetSize(KEYS + "payload");
+        own.isAddressed = true;
+        if (const auto& senders = point.Get<KeySettings>().load)
+        {
+            // With MTP, the data goes to all devices. With a broadcast, each gets a question, and
+            // sends an answer that the sender gets.
+            const double share = point.GetText(KEYS + "protocol") == "mtp"
+                                     ? 1
+                                     : 1 / point.GetNumber(KEYS + "devices");
+            const bool asksAll = point.GetText(KEYS + "verification.type") == "broadcast";
+            own.byteRate =
+                OfferedLoad::GetArrivalRate(*senders, point.GetTime(KEYS + "duration")) *
+                (share * static_cast<double>(own.largestMessage) + (asksAll ? 3 * HEADERS : 0));
         }
     }
 

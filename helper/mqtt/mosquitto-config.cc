@@ -98,6 +98,7 @@ class MosquittoSorter
     MosquittoConfig Read()
     {
         ReadFile(m_import.GetOrigin().value, m_import.GetOrigin());
+        WarnOfRelease21();
         m_config.isLocalOnly =
             std::none_of(m_listeners.begin(), m_listeners.end(), FindListenerLine);
         m_config.listener = ChooseListener();
@@ -144,6 +145,10 @@ class MosquittoSorter
             if (!syntax.Check(option, m_import))
             {
                 continue;
+            }
+            if (!m_ofRelease21 && MosquittoSyntax::NeedsRelease21(option))
+            {
+                m_ofRelease21 = option;
             }
             if (option.name != "include_dir")
             {
@@ -283,6 +288,29 @@ class MosquittoSorter
                             wanted);
     }
 
+    /// Warns if a file for 2.1 relies on a default that 2.1.0 has changed (ChangeLog.txt).
+    void WarnOfRelease21()
+    {
+        std::vector<std::string> defaults;
+        if (!m_config.broker.Find("max_packet_size") && !m_import.IsWritten("mqtt.maxPacketSize"))
+        {
+            defaults.emplace_back("'max_packet_size 2000000'");
+        }
+        if (!m_config.broker.Find("allow_duplicate_messages") &&
+            !m_import.IsWritten("mqtt.allowDuplicateMessages"))
+        {
+            defaults.emplace_back("'allow_duplicate_messages true'");
+        }
+        if (m_ofRelease21 && !defaults.empty())
+        {
+            m_import.Warn(*m_ofRelease21,
+                          "not simulated: mosquitto 2.1, which this line needs. The broker has the "
+                          "defaults of 2.0",
+                          "for those of 2.1, add " + ListNames(defaults, " and "),
+                          DiagnosticCode::NOT_SIMULATED);
+        }
+    }
+
     void WarnOfStrayOptions(const MosquittoSection& chosen)
     {
         const auto& implicit = m_listeners.front();
@@ -314,6 +342,7 @@ class MosquittoSorter
     MosquittoImport& m_import;
     MosquittoConfig m_config;
     std::vector<MosquittoSection> m_listeners{MosquittoSection()}; //!< the default one first
+    std::optional<MosquittoOption> m_ofRelease21; //!< the first line that 2.0 refuses
 };
 
 } // namespace

@@ -206,6 +206,22 @@ MosquittoSyntax::Identify(MosquittoOption& option)
 }
 
 bool
+MosquittoSyntax::NeedsRelease21(const MosquittoOption& option)
+{
+    static const auto names = SplitOptionNames(
+        "accept_protocol_versions bridge_ciphers bridge_ciphers_tls1.3 bridge_max_topic_alias "
+        "bridge_receive_maximum bridge_reload_type bridge_session_expiry_interval "
+        "bridge_tcp_keepalive bridge_tcp_user_timeout bridge_tls_use_os_certs "
+        "disable_client_cert_date_checks enable_control_api enable_proxy_protocol "
+        "global_max_clients global_max_connections global_plugin listener_allow_anonymous "
+        "listener_auto_id_prefix max_topic_alias_broker packet_buffer_size plugin_load plugin_use "
+        "proxy_protocol_v2_require_tls websockets_origin");
+    return IsAmong(option.name, names) ||
+           (option.name == "protocol" && option.GetWord() == "http_api") ||
+           (option.name == "log_dest" && option.GetWord() == "android");
+}
+
+bool
 MosquittoSyntax::Check(const MosquittoOption& option, MosquittoImport& import) const
 {
     if (option.value.empty() && form != Form::OBSOLETE)

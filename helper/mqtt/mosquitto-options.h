@@ -56,6 +56,9 @@ struct MosquittoSyntax
     /// @throws ScenarioError if mosquitto has no such option
     static const MosquittoSyntax& Identify(MosquittoOption& option);
 
+    /// @return whether mosquitto 2.1 has an option, or its value, and 2.0 has not.
+    static bool NeedsRelease21(const MosquittoOption& option);
+
     /// Warns of a value that mosquitto reads in another way than people do.
     /// @return false if mosquitto skips the line @throws ScenarioError if it refuses the value
     bool Check(const MosquittoOption& option, MosquittoImport& import) const;

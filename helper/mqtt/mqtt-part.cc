@@ -9,6 +9,7 @@
 #include "ns3/bridge-settings.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/broker-events.h"
+#include "ns3/broker-omissions.h"
 #include "ns3/broker-settings.h"
 #include "ns3/broker-waits.h"
 #include "ns3/carrier-nat.h"
@@ -296,6 +297,14 @@ MqttPart::Finish()
     {
         events->Finish();
     }
+    for (const auto& broker : m_mqtt->GetBrokers())
+    {
+        if (broker.program)
+        {
+            const Host& host = *broker.environment.machine.host;
+            CheckWebSocketLoad(m_network.scenario, host, *m_network.omissions);
+        }
+    }
     if (m_tracker)
     {
         // A running broker never delivers a message that only its last snapshot still has.
@@ -469,6 +478,7 @@ MqttPart::Watch(std::size_t number)
         m_events.back()->Watch(broker.backlog);
     }
     m_network.connections.Watch(broker.program, environment.name);
+    WatchBrokerOmissions(*broker.program, m_profile->GetConnectionMemory(), *m_network.omissions);
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,
                                                "broker",

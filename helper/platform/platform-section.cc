@@ -8,15 +8,20 @@
 
 #include "ns3/argument-template.h"
 #include "ns3/cost-models.h"
+#include "ns3/diagnostic-code.h"
 #include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mtp-topic.h"
+#include "ns3/name-list.h"
+#include "ns3/network-section.h"
 #include "ns3/node-plan.h"
+#include "ns3/offered-load.h"
 #include "ns3/platform-checks.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
 #include "ns3/sscp-message.h"
@@ -182,6 +187,74 @@ DeclarePlatformNodes(ScenarioPoint& point, uint64_t organizations)
     NodePlan::Declare(point, {"ca", "platform.enroll", {"ca", authorities}, NodeTier::SERVER});
 }
 
+/// Adds the requests of the applications, and the responses of the providers.
+void
+DescribePlatformLoad(const ScenarioPoint& point, OfferedLoad& load)
+{
+    std::size_t place = 0;
+    for (const auto& group : point.GetEntries("platform.providers"))
+    {
+        auto& own = load.nodes[NameListEntry("platform.providers", place++)];
+        own.largestMessage = quantity::ParseSize(group.FindText("payload")).value_or(0);
+        own.isAddressed = true;
+    }
+    place = 0;
+    for (const auto& group : point.GetEntries("platform.applications"))
+    {
+        auto& own = load.nodes[NameListEntry("platform.applications", place++)];
+        own.largestMessage = group.GetSize("payload");
+        const bool callsLedger =
+            !group.GetFlag("useGateway") || point.GetCount("platform.gateways.count") == 0;
+        const auto rhythm = WorkRhythm::OfArrivals("platform", group);
+        if (IsAmong(rhythm.arrivals, {"periodic", "poisson"}))
+        {
+            own.byteRate = (static_cast<double>(own.largestMessage) +
+                            (callsLedger ? NodeLoad::LEDGER_CALL_BYTES : 0)) /
+                           rhythm.interval.GetSeconds();
+        }
+    }
+}
+
+/// Warns of applications that give up before a provider of their service can have finished.
+void
+WarnOfShortResponseTimeouts(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    const auto& hosts = point.Get<NetworkSettings>().hosts;
+    const NodeIndex index(hosts);
+    std::map<std::string, double> longest; // [s] by service
+    uint64_t first = 1;                    // number of the group's first node
+    for (const auto& group : point.GetEntries("platform.providers"))
+    {
+        const auto host = index.FindFirst("provider" + std::to_string(first));
+        first += group.GetCount("count");
+        if (!group.FindText("handler").empty() || group.GetText("storage") != "none")
+        {
+            continue;
+        }
+        const double seconds = group.GetTime("actTime").GetSeconds() +
+                               group.GetTime("computeTime").GetSeconds() /
+                                   hosts[host.value_or(hosts.size() - 1)].speed;
+        for (const auto& service : group.GetTexts("services"))
+        {
+            longest[service] = std::max(longest[service], seconds);
+        }
+    }
+    for (const auto& group : point.GetEntries("platform.applications"))
+    {
+        const Time timeout = group.GetTime("responseTimeout");
+        if (!timeout.IsZero() && longest[group.GetText("service")] > timeout.GetSeconds())
+        {
+            warnings.push_back(Diagnostic::Because(
+                DiagnosticCode::SHORT_TIMEOUT,
+                group.GetLocation("responseTimeout"),
+                group.GetName("responseTimeout"),
+                "a provider's computeTime and actTime alone take longer than this timeout of " +
+                    quantity::FormatTime(timeout),
+                "raise it"));
+        }
+    }
+}
+
 /// Gives these nodes their organizations, and their brokers, gateways or peers.
 void
 AssignPlatformNodes(const PlatformSettings& platform, NodePlan& plan)
@@ -330,6 +403,16 @@ class PlatformSection : public Section
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override
     {
         AssignPlatformNodes(point.Get<PlatformSettings>(), plan);
+    }
+
+    void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
+    {
+        WarnOfShortResponseTimeouts(point, warnings);
+    }
+
+    void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
+    {
+        DescribePlatformLoad(point, load);
     }
 
     void DescribeCosts(const ScenarioPoint& point,

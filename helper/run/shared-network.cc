@@ -21,6 +21,7 @@
 #include "ns3/network-section.h"
 #include "ns3/node-list.h"
 #include "ns3/node-plan.h"
+#include "ns3/omission-recorder.h"
 #include "ns3/partition.h"
 #include "ns3/process.h"
 #include "ns3/scenario-point.h"
@@ -273,6 +274,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       faults(said.GetNodeFaults(), nodes, events),
       waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr)),
       description(std::make_shared<NetworkDescription>(said)),
+      omissions(std::make_shared<OmissionRecorder>(*this)),
       m_targets(std::make_shared<FaultTargets>(said.GetNodeNames(), &said))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));
@@ -371,6 +373,7 @@ SharedNetwork::BeginLoad(const std::string& section) const
     {
         batteries->BeginLoad(section);
     }
+    omissions->BeginLoad();
 }
 
 void

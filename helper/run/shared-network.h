@@ -38,6 +38,7 @@ class BoardSleep;
 class EnergyMeters;
 class FaultTargets;
 class NetworkDescription;
+class OmissionRecorder;
 class Partition;
 class ScenarioPoint;
 class SocketWaits;
@@ -120,6 +121,7 @@ struct SharedNetwork
     std::shared_ptr<TimeoutWaits> waits;        //!< parts tell it when they only wait for a timeout
     std::shared_ptr<BatteryRecorder> batteries; //!< null: there are none, or no programs yet
     std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
+    std::shared_ptr<OmissionRecorder> omissions; //!< parts tell it what they leave out
 
   private:
     std::shared_ptr<FaultTargets> m_targets;

@@ -21,6 +21,7 @@
 #include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/network-waits.h"
+#include "ns3/omission-recorder.h"
 #include "ns3/partition.h"
 #include "ns3/priority-queue-scheduler.h"
 #include "ns3/profile-file.h"
@@ -140,6 +141,7 @@ Simulation::Start(const std::string& folder)
         added.part->Install(added.section->streams * STREAMS_OF_A_PART);
     }
     WatchMachines();
+    m_network.omissions->WatchRadios();
     m_charges = std::make_unique<ChargeTable>();
     for (const auto& nodes : m_network.description->GetGroups())
     {
@@ -363,6 +365,7 @@ Simulation::Finish()
     {
         statistics.diagnostics.push_back(std::move(warning));
     }
+    AppendRunWarnings(statistics.diagnostics, m_network.omissions->Finish());
     statistics.warnings = ToLines(statistics.diagnostics);
     // Each partition describes all nodes, and their tables are appended.
     const bool isFirst = !m_network.partition || m_network.partition->GetOwn() == 0;

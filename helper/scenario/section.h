@@ -24,6 +24,7 @@ class ScenarioParts;
 class ScenarioPoint;
 class TimerList;
 struct CostDescription;
+struct OfferedLoad;
 struct ScenarioUse;
 struct ScenarioValue;
 
@@ -109,6 +110,12 @@ class Section
     /// call for one. It is called for each point of a scenario without errors.
     virtual void Review(const ScenarioPoint& /* point */,
                         std::vector<Diagnostic>& /* warnings */) const
+    {
+    }
+
+    /// Adds what the section's nodes will send and receive, as far as its keys tell. It is called
+    /// for each point of a scenario without errors.
+    virtual void DescribeLoad(const ScenarioPoint& /* point */, OfferedLoad& /* load */) const
     {
     }
 

@@ -13,6 +13,7 @@
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
 #include "ns3/node-plan.h"
+#include "ns3/offered-load.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
@@ -418,6 +419,25 @@ class TrafficSection : public Section
     {
         plan.AssignBrokers("subscriber");
         plan.AssignBrokers("publisher");
+    }
+
+    void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
+    {
+        const auto& traffic = point.Get<TrafficSettings>();
+        for (std::size_t place = 0; place < traffic.publishers.size(); ++place)
+        {
+            const auto& group = traffic.publishers[place];
+            const auto payload = quantity::ParseSize(group.fields.at("payload")).value_or(0);
+            const double rate = OfferedLoad::GetArrivalRate(group, point.GetTime(DURATION));
+            auto& own = load.nodes[NameListEntry(PUBLISHERS, place)];
+            own.byteRate = rate * static_cast<double>(payload) / std::max(group.count, 1U);
+            own.largestMessage = payload;
+            own.isAddressed = false;
+        }
+        for (std::size_t place = 0; place < traffic.subscribers.size(); ++place)
+        {
+            load.nodes[NameListEntry(SUBSCRIBERS, place)].isAddressed = true;
+        }
     }
 
     void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override

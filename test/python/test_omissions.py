@@ -38,6 +38,30 @@ QUEUE = {
     "storage.queue.replicas": 3,
     "platform.applications": {"service": "map", "data": "queue"},
 }
+RADIO = {"network.fidelity": "message", "network.link.profile": "802.15.4"}
+LOSSY = {"network.fidelity": "message", "network.link.loss": 0.05}
+PACKET_END = {"nodes": "publisher*", "loss": 0.05, "fidelity": "packet"}
+
+
+def scheme(sensors=1, size="100B", **section):
+    steps = [
+        {"from": "sensor", "to": "server", "size": size},
+        {"from": "server", "to": "sensor", "size": "100B"},
+    ]
+    parties = {"sensor": sensors, "server": 1}
+    section = {"parties": parties, "interval": "1s", "schemes": {"ours": steps}, **section}
+    return {f"authentication.{key}": value for key, value in section.items()}
+
+
+def organizations(*endorsing):
+    return [
+        {"name": f"Org{number}", "peers": 40, "endorsingPeers": count}
+        for number, count in enumerate(endorsing, 1)
+    ]
+
+
+def round_with(type="fixed-rate", tps=1):
+    return {"workload.rounds": [{**ROUND, "rateControl": {"type": type, "opts": {"tps": tps}}}]}
 
 
 def fault(node, at=10, until=0, type="crash"):
@@ -66,6 +90,106 @@ RULES = [
             "traffic.publishers": {"count": 100, "payload": "100B", "interval": "1s"},
         },
         {"traffic.publishers.count": 10},
+    ),
+    ("shared radio", {**RADIO, **scheme(300)}, scheme(10)),
+    ("shared radio", {**RADIO, **scheme(30, scheme="tls")}, {"authentication.interval": "1min"}),
+    (
+        "shared radio",
+        {
+            **RADIO,
+            "keyVerification": {"devices": 30, "duration": "1min", "rate": 5, "payload": "100B"},
+        },
+        {"keyVerification.rate": 0.1},
+    ),
+    (
+        "shared radio",
+        {
+            **LEDGER,
+            **round_with(tps=10),
+            "workload.clients": 10,
+            "network.links": [{"nodes": "client*", "profile": "802.15.4"}],
+        },
+        round_with(tps=0.1),
+    ),
+    (
+        "shared radio",
+        {
+            **PLATFORM,
+            "platform.applications": {"service": "map", "count": 20, "interval": "1s"},
+            "network.links": [{"nodes": "application*", "profile": "802.15.4"}],
+        },
+        {"platform.applications.interval": "1min"},
+    ),
+    (
+        "recovery from loss",
+        {**LOSSY, **scheme(size="60KB", transport="tcp")},
+        {"authentication.transport": "udp"},
+    ),
+    (
+        "recovery from loss",
+        {**LARGE, "network.links": [PACKET_END]},
+        {"network.links": [PACKET_END, {"nodes": "broker", "fidelity": "packet"}]},
+    ),
+    (
+        "recovery from loss",
+        {
+            **LARGE,
+            **LOSSY,
+            "network.fidelity": "packet",
+            "network.links": [{"nodes": "broker", "fidelity": "message"}],
+        },
+        {"network.links": [{"nodes": "subscriber1", "fidelity": "message"}]},
+    ),
+    (
+        "recovery from loss",
+        {**LARGE, "faults": [{**fault("publisher1", type="degrade"), "loss": 0.05}]},
+        {"faults": [{**fault("publisher1", type="degrade"), "maxRate": "1Mbps"}]},
+    ),
+    (
+        "receive window",
+        {"traffic.publishers.payload": "10MB", "network.link": {"rate": "1Gbps", "delay": "20ms"}},
+        {"network.link.rate": "1Mbps"},
+    ),
+    (
+        "paging",
+        {**scheme(), "network.links": [{"nodes": "server1", "profile": "nb-iot"}]},
+        {"network.links": [{"nodes": "sensor1", "profile": "nb-iot"}]},
+    ),
+    (
+        "NAT for UDP",
+        {**scheme(), "network.links": [{"nodes": "server1", "natTimeout": "1min"}]},
+        {"network.links": [{"nodes": "sensor1", "natTimeout": "1min"}]},
+    ),
+    (
+        "only one node of server",
+        scheme(parties={"sensor": 1, "server": 10}),
+        scheme(parties={"sensor": 200, "server": 10}),
+    ),
+    (
+        "anchor peers",
+        {**LEDGER, "fabric.organizations": organizations(2, 2)},
+        {"fabric.organizations": organizations(2, 40)},
+    ),
+    ("fixed-feedback-rate", {**LEDGER, **round_with("fixed-feedback-rate")}, round_with()),
+    (
+        "start-up time",
+        {**LEDGER, "faults": [fault("peer1.org1", type="restart")]},
+        {"faults": [fault("peer1.org1", 10, 40)]},
+    ),
+    (
+        "start-up time",
+        {**LEDGER, "faults": [fault("leader", 10, 12)]},
+        {"faults": [fault("leader", 10, 12, "link-down")]},
+    ),
+    (
+        "WebSocket",
+        {"traffic.publishers.payload": "1MB", "mqtt.webSocket": True},
+        {"traffic.publishers.payload": "1KB"},
+    ),
+    (
+        "2.0.16",
+        {**TRAFFIC, "mqtt.mosquitto": "2.0.16", "mqtt.maxQueuedMessages": 0},
+        {"mqtt.mosquitto": "2.0.17"},
     ),
     (
         "paging",
@@ -212,6 +336,78 @@ def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
     )
     (line,) = omissions(il.Scenario.load(tmp_path / "s.yaml"))
     assert "s.yaml:4: network.link.loss: not simulated: " in line
+
+
+def test_a_sweep_of_a_group_is_warned_once():
+    sweep = {"sweep": {"authentication.parties.server": [10, 50, 200]}}
+    (line,) = omissions(read({**scheme(), **sweep}))
+    assert "authentication.parties.server: not simulated: group protocols" in line
+
+
+@pytest.mark.parametrize(
+    "lines, advised",
+    [
+        ("packet_buffer_size 8192\nglobal_max_connections 9", ["max_packet", "allow_duplicate"]),
+        ("packet_buffer_size 8192\nmax_packet_size 5000", ["allow_duplicate"]),
+        ("packet_buffer_size 8192\nmax_packet_size 5000\nallow_duplicate_messages true", []),
+        ("max_connections 9", []),
+    ],
+)
+def test_a_file_for_mosquitto_2_1_is_told_which_defaults_it_lacks(tmp_path, lines, advised):
+    path = tmp_path / "mosquitto.conf"
+    path.write_text(f"listener 1883\nallow_anonymous true\n{lines}\n")
+    found = omissions(read({**TRAFFIC, "mqtt.config": str(path)}))
+    assert len(found) == bool(advised)
+    for line in found:
+        assert "mosquitto.conf:3: packet_buffer_size: not simulated: mosquitto 2.1" in line
+        assert [name for name in ("max_packet", "allow_duplicate") if name in line] == advised
+
+
+SLOW_STEPS = [
+    {"from": "client", "to": "server", "size": "100B"},
+    {"from": "server", "time": "20s", "to": "client", "size": "400B"},
+    {"from": "client", "time": "45s", "to": "server", "size": "380B"},
+    {"from": "server", "time": "25s", "to": "client", "size": "67B"},
+]
+SLOW = {
+    "network.fidelity": "message",
+    "authentication.parties": {"client": 1, "server": 1},
+    "authentication.interval": "5min",
+    "authentication.duration": "10min",
+    "authentication.schemes": {"dtls": SLOW_STEPS},
+}
+
+
+def short_timeouts(settings):
+    warnings = read(settings).diagnostics
+    return [str(warning) for warning in warnings if warning.code is il.Code.SHORT_TIMEOUT]
+
+
+def test_a_timeout_below_the_steps_is_warned_of_and_named_in_the_answer():
+    (line,) = short_timeouts(SLOW)
+    assert "authentication.timeout: the steps of dtls alone take 90s" in line and "30s" in line
+    assert "took longer than authentication.timeout" in il.run(read(SLOW)).answer.sentences[0]
+    assert short_timeouts({**SLOW, "authentication.timeout": "91s"}) == []
+    assert short_timeouts({**SLOW, "hosts.client.speed": 9, "hosts.server.speed": 2}) == []
+
+
+@pytest.mark.parametrize("timeout, is_short", [("19s", True), ("21s", False)])
+def test_parties_that_compute_at_once_do_not_add_up_to_the_timeout(timeout, is_short):
+    steps = [SLOW_STEPS[0], {"from": "client", "time": "15s"}, SLOW_STEPS[1]]
+    settings = {**SLOW, "authentication.schemes": {"a": steps}, "authentication.timeout": timeout}
+    assert bool(short_timeouts(settings)) == is_short
+    outcomes = set(il.run(read(settings)).authentications["outcome"])
+    assert outcomes == {"timeout" if is_short else "ok"}
+
+
+def test_a_timeout_below_a_tls_handshake_or_a_service_is_warned_of():
+    board = {**scheme(scheme="tls"), "hosts.sensor.profile": "esp32"}
+    assert short_timeouts({**board, "authentication.timeout": "500ms"})
+    assert not short_timeouts(board)
+    slow = {**PLATFORM, "platform.providers.actTime": "20s"}
+    (line,) = short_timeouts({**slow, "platform.applications.responseTimeout": "10s"})
+    assert "responseTimeout" in line
+    assert not short_timeouts({**slow, "platform.applications.responseTimeout": "40s"})
 
 
 @pytest.mark.long

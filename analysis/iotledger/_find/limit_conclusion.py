@@ -72,7 +72,8 @@ def conclude(
     limit_report.write(out, key, history.clauses, finding, tried)
     groups = key.by_group(best.value) if best else {}
     trusted = best or over or tried[-1][0]
-    warn_caller(run_warnings.of_unknown_costs(manifest.load(trusted.outcome.tables.folder)))
+    facts = manifest.load(trusted.outcome.tables.folder)
+    warn_caller(run_warnings.of_study(facts, history.stated_warnings))
     terms = [*(clause.text for clause in history.clauses), "core"]
     return Limit(
         key.name,

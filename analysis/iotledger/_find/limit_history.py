@@ -49,6 +49,7 @@ class History:
     # By value, in the order in which they were first tried.
     verdicts: dict[float, Verdict] = field(default_factory=dict)
     refusal: str = ""  # of the last value that the scenario did not take
+    stated_warnings: frozenset[str] = frozenset()  # the reasons of the scenario's own
 
     def load(self, value: float) -> float:
         """The load of a value, and the value of a load."""

@@ -71,6 +71,7 @@ class Search:
         if scenario.axes:
             warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=4)
         repetitions = scenario.repetitions
+        stated = frozenset(warning.reason for warning in scenario.diagnostics)
         scenario = scenario.at_point({})
         conditions.refuse_errors(scenario)
         precision = read_heading(scenario.to_yaml()).precision
@@ -100,6 +101,7 @@ class Search:
         self._history = History(
             self.key, " ".join(condition.split()), self.clauses, is_least, precision, repetitions
         )
+        self._history.stated_warnings = stated
 
     def run(
         self,

@@ -40,6 +40,18 @@ def of_unknown_costs(facts: Mapping[str, Any]) -> list[str]:
     ]
 
 
+def of_study(facts: Mapping[str, Any], stated: Collection[str]) -> list[str]:
+    """Return the warnings of unknown costs and of omissions, for the run that a study rests on.
+
+    @param facts its manifest @param stated the reasons of the scenario's own warnings
+    """
+    return of_unknown_costs(facts) + [
+        line
+        for line, diagnostic in zip(facts.get("warnings", ()), facts.get("diagnostics", ()))
+        if diagnostic["code"] == manifest.NOT_SIMULATED and diagnostic["reason"] not in stated
+    ]
+
+
 def of_broken_points(tables: Tables, broken: Mapping[int, str]) -> list[str]:
     """Return one line for the points at which nothing worked, with the first one's failures.
 

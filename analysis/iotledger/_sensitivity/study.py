@@ -314,7 +314,8 @@ class Study:
 
     def _conclude(self, findings: Findings, trust: Trust, out: Path) -> Sensitivity:
         baseline = Result(out / files.BASELINE)
-        warn_caller(run_warnings.of_unknown_costs(baseline.manifest))
+        stated = {warning.reason for warning in self._baseline.diagnostics}
+        warn_caller(run_warnings.of_study(baseline.manifest, stated))
         main = findings.main
         files.write(out, findings, self._baseline.name, self._baseline.to_yaml(), trust)
 

@@ -39,6 +39,7 @@ FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.cs
                "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
                "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
+NOT_SIMULATED = "not-simulated"  # the code of an omission's warning
 SCENARIO_WARNINGS = "scenarioWarnings"  # of a run: how many of its first warnings came from reading the whole sweep
 TOTALS: dict[str, Callable[..., Any]] = {  # of a sweep's runs
     "wallSeconds": sum, "cpuSeconds": sum, "peakRssBytes": max, "eventsExecuted": sum, "simulatedSeconds": sum}
@@ -203,8 +204,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         "peakRssBytes": peak_rss_bytes() + sum(own["peakRssBytes"] for own in partitions),
         **({"partitions": partitions} if partitions else {}),
         "traces": dict(traces or {}),
-        "warnings": [*map(str, warnings), *statistics.get("warnings", ())],
-        "diagnostics": [*(warning.to_dict() for warning in warnings), *statistics.get("diagnostics", ())],
+        **_join_warnings(warnings, statistics.get("warnings", ()), statistics.get("diagnostics", ())),
         **({} if written is None else {"written": sorted(written)}),
         "eventsExecuted": statistics.get("events", 0),
         "simulatedSeconds": statistics.get("simulated_seconds", 0.0),
@@ -315,10 +315,19 @@ def update_warnings(folder: Path, warnings: Sequence[Diagnostic]) -> None:
     facts = load(folder)
     if (count := facts.get(SCENARIO_WARNINGS)) is None:  # an earlier release did not tell them from the run's own
         return
-    lines = [*map(str, warnings), *facts["warnings"][count:]]
-    if lines != facts["warnings"]:
-        diagnostics = [*(warning.to_dict() for warning in warnings), *facts["diagnostics"][count:]]
-        _store(folder, {**facts, "warnings": lines, "diagnostics": diagnostics, SCENARIO_WARNINGS: len(warnings)})
+    joined = _join_warnings(warnings, facts["warnings"][count:], facts["diagnostics"][count:])
+    if joined["warnings"] != facts["warnings"]:
+        _store(folder, {**facts, **joined, SCENARIO_WARNINGS: len(warnings)})
+
+
+def _join_warnings(of_scenario: Sequence[Diagnostic], lines: Sequence[str],
+                   diagnostics: Sequence[Mapping[str, Any]]) -> dict[str, list[Any]]:
+    """The fields `warnings` and `diagnostics`: the scenario's, then the run's, but each omission only once."""
+    stated = [warning.to_dict() for warning in of_scenario]
+    omitted = {warning["reason"] for warning in stated if warning["code"] == NOT_SIMULATED}
+    own = [(line, warning) for line, warning in zip(lines, diagnostics) if warning["reason"] not in omitted]
+    return {"warnings": [*map(str, of_scenario), *(line for line, _ in own)],
+            "diagnostics": [*stated, *(warning for _, warning in own)]}
 
 
 def link_files(folder: Path, source: Path, files: Mapping[str, Mapping[str, Any]]) -> None:

@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 import textwrap
+from collections import Counter
 from pathlib import Path
 from typing import Iterator
 
 import pandas as pd
 
 from .._base import files
+from .._base.described import CAUSES, Cause
 from .._base.frames import groups
 from .._base.points import unquoted
 from .._base.quantities import Quantity
@@ -25,6 +27,11 @@ from .subject import Tables, once
 
 SECTION = "authentication"
 NO_ANSWER = "no answer"  # the outcome after the loss of datagrams
+FAILED = "authentications-failed"  # the event that has the cause of their failure
+REASONS = {
+    Cause.AUTHENTICATION_TIMEOUT: "they took longer than {key}",
+    Cause.NO_MORE_RETRANSMISSIONS: "nothing arrived despite {key}",
+}
 
 
 class Authentications(Activity):
@@ -49,6 +56,14 @@ class Authentications(Activity):
         runs = pd.MultiIndex.from_frame(rows[["point", "run"]])
         has_drops = runs.isin(list(zip(drops["point"], drops["run"])))
         return (rows["outcome"] == NO_ANSWER) & has_drops
+
+    def reasons(self, events: pd.DataFrame) -> Counter[str]:
+        """Count the possible reasons, among them the limit that ended the authentications."""
+        is_own = events["event"] == FAILED
+        reasons = super().reasons(events[~is_own])
+        for code in events.loc[is_own, "cause_code"]:
+            reasons[REASONS[code].format(key=CAUSES[code]["key"])] += 1
+        return reasons
 
     def senders(self, tables: Tables, flow: str) -> tuple[str, ...]:
         nodes = _find_parties(tables)

@@ -164,6 +164,11 @@ FlowChannel::Send(const SharedBytes& message)
     {
         causes->Write(this, message.GetSize());
     }
+    if (message.GetSize() > uint64_t{m_settings->initialCwnd} * m_settings->segmentSize &&
+        m_settings->waits)
+    {
+        m_settings->waits->AddLargeMessage(m_route.from, m_route.to, message.GetSize());
+    }
     m_waiting.push_back(message);
     m_waitingBytes += message.GetSize();
     if (m_backlog)

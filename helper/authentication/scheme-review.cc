@@ -1,0 +1,105 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "ns3/authentication-rows.h"
+#include "ns3/authentication-section.h"
+#include "ns3/diagnostic-code.h"
+#include "ns3/offered-load.h"
+#include "ns3/omission-list.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// @return the CPU time on the longest path through the steps [s]. Parties may work in parallel.
+double
+MeasureComputation(const std::vector<SchemeStepRow>& steps)
+{
+    std::map<std::string, double> ready; // [s] when each party can begin its next step
+    double longest = 0;
+    for (const auto& step : steps)
+    {
+        const double end = ready[step.party] += TimeStep(step.time.steps).GetSeconds();
+        if (!step.to.empty())
+        {
+            ready[step.to] = std::max(ready[step.to], end);
+        }
+        longest = std::max(longest, end);
+    }
+    return longest;
+}
+
+} // namespace
+
+void
+ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    const auto& settings = point.Get<AuthenticationSettings>();
+    const AuthenticationScheme scheme = settings.GetChosen();
+    for (const auto& party : scheme.GetParties())
+    {
+        // Fewer nodes than devices are servers that share the load.
+        if (settings.parties.at(party) > settings.parties.at(settings.device))
+        {
+            const auto key = "authentication.parties." + party;
+            warnings.push_back(OmissionList::MakeWarning(
+                point.GetLocation(key),
+                key,
+                "group protocols. Each authentication reaches only one node of " + party +
+                    ", so more of them do not make it slower; write a group as a device program"));
+        }
+    }
+    const std::string key = "authentication.timeout";
+    const double seconds = MeasureComputation(ListChosenSteps(point));
+    if (seconds > point.GetTime(key).GetSeconds())
+    {
+        const Time rounded = MilliSeconds(static_cast<int64_t>(std::ceil(seconds * 1e3)));
+        warnings.push_back(Diagnostic::Because(
+            DiagnosticCode::SHORT_TIMEOUT,
+            point.GetLocation(key),
+            key,
+            "the steps of " + settings.chosen + " alone take " + quantity::FormatTime(rounded) +
+                ", more than this timeout of " + point.GetText(key),
+            "raise it"));
+    }
+}
+
+void
+DescribeSchemeLoad(const ScenarioPoint& point, OfferedLoad& load)
+{
+    const auto& settings = point.Get<AuthenticationSettings>();
+    const double rate =
+        OfferedLoad::GetArrivalRate(settings.arrivals, point.GetTime("authentication.duration"));
+    for (const auto& step : ListChosenSteps(point))
+    {
+        if (step.to.empty())
+        {
+            continue;
+        }
+        const uint64_t bytes = (step.bits.value_or(0) + 7) / 8;
+        for (const auto& party : {step.party, step.to})
+        {
+            auto& own = load.nodes["authentication.parties." + party];
+            own.byteRate += rate * static_cast<double>(bytes) / settings.parties.at(party);
+            own.largestMessage = std::max(own.largestMessage, bytes);
+            own.isAddressed = own.isAddressed.value_or(party == step.to); // by its first message
+            own.usesTcp = step.transport != "udp";
+        }
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

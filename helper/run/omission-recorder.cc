@@ -1,0 +1,184 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "omission-recorder.h"
+
+#include "ns3/link-omissions.h"
+#include "ns3/network-description.h"
+#include "ns3/shared-network.h"
+#include "ns3/simulator.h"
+#include "ns3/socket-waits.h"
+#include "ns3/trace-handlers.h"
+
+#include <algorithm>
+#include <memory>
+#include <tuple>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+OmissionRecorder::OmissionRecorder(const SharedNetwork& network)
+    : m_network(network)
+{
+}
+
+void
+OmissionRecorder::WatchRadios()
+{
+    if (!m_network.links->HasRadios())
+    {
+        return;
+    }
+    const OfferedLoad load = LinkOmissions::DescribeLoad(m_network.scenario);
+    for (const auto& node : m_network.nodes)
+    {
+        const uint32_t id = node.node->GetId();
+        const auto radio = m_network.links->GetUse(id).radio;
+        const auto* nodes = radio ? m_network.description->Find(node.name) : nullptr;
+        if (!nodes || nodes->link.profile.empty() || !nodes->link.cell.empty())
+        {
+            continue;
+        }
+        auto& [first, channel] = m_channels[{nodes->site, nodes->link.profile}];
+        first = first ? first : nodes;
+        const auto add = [shared = &channel, id, delay = nodes->link.delay.GetTimeStep()](
+                             const Time& begin,
+                             const Time& end) {
+            shared->Add(id, begin.GetTimeStep(), end.GetTimeStep() - begin.GetTimeStep(), delay);
+        };
+        radio->TraceConnectWithoutContext("Used", MakeSink<Time, Time>(add));
+        if (LinkOmissions::CanBePaged(*nodes) && !load.Get(nodes->set->key).isAddressed.has_value())
+        {
+            WatchPaging(*radio, *nodes);
+        }
+    }
+}
+
+void
+OmissionRecorder::BeginLoad()
+{
+    if (m_loadBegan)
+    {
+        return;
+    }
+    m_loadBegan = Simulator::Now();
+    m_paged = nullptr;
+    for (auto& [place, use] : m_channels)
+    {
+        use.second = SharedChannel();
+    }
+}
+
+Time
+OmissionRecorder::GetLoadTime() const
+{
+    return Simulator::Now() - m_loadBegan.value_or(Time());
+}
+
+void
+OmissionRecorder::Add(const std::string& key, const std::string& text)
+{
+    m_omissions.Add(ScenarioLocation(), key, text);
+}
+
+std::vector<Diagnostic>
+OmissionRecorder::Finish()
+{
+    LinkOmissions rules(m_network.scenario, *m_network.description, m_omissions);
+    if (const auto& largest = m_network.sockets->GetLargeMessages(); !largest.empty())
+    {
+        for (const auto& node : m_network.nodes)
+        {
+            const auto bytes = largest.find(node.node->GetId());
+            if (const auto* nodes = m_network.description->Find(node.name);
+                nodes && bytes != largest.end())
+            {
+                rules.CheckLargeMessage(*nodes, bytes->second);
+            }
+        }
+    }
+    for (auto& [place, use] : m_channels)
+    {
+        if (use.second.IsCrowded())
+        {
+            rules.ReportSharedChannel(*use.first);
+        }
+    }
+    if (m_paged)
+    {
+        rules.ReportPaging(*m_paged);
+    }
+    auto warnings = m_omissions.Get();
+    for (auto& warning : warnings)
+    {
+        warning.location = {};
+    }
+    return warnings;
+}
+
+void
+OmissionRecorder::WatchPaging(Radio& radio, const NodeDescription& nodes)
+{
+    // Waits::beacon counts the packets to the node. It shows whether the one that has woken the
+    // radio, and then uses it, is such a packet.
+    const auto& received = radio.GetWaits().beacon.arrivals;
+    const auto atWaking = std::make_shared<std::optional<uint64_t>>();
+    const auto wake = [&received, atWaking](const Time& /* at */) { *atWaking = received; };
+    const auto use = [this, &nodes, &received, atWaking](const Time& /* begin */,
+                                                         const Time& /* end */) {
+        if (std::exchange(*atWaking, std::nullopt).value_or(received) < received && !m_paged)
+        {
+            m_paged = &nodes;
+        }
+    };
+    radio.TraceConnectWithoutContext("Woken", MakeSink<Time>(wake));
+    radio.TraceConnectWithoutContext("Used", MakeSink<Time, Time>(use));
+}
+
+void
+OmissionRecorder::SharedChannel::Add(uint32_t node, int64_t begin, int64_t duration, int64_t delay)
+{
+    if (duration == 0) // an acknowledgement at message level
+    {
+        return;
+    }
+    m_firstNode = m_firstNode.value_or(node);
+    m_hasSeveralNodes = m_hasSeveralNodes || node != *m_firstNode;
+    m_future.push({begin, duration, delay});
+    ServeUntil(Simulator::Now().GetTimeStep());
+}
+
+bool
+OmissionRecorder::SharedChannel::IsCrowded()
+{
+    ServeUntil(INT64_MAX);
+    return m_hasSeveralNodes && 3 * m_delayed > m_airTime;
+}
+
+bool
+OmissionRecorder::SharedChannel::Transmission::operator>(const Transmission& other) const
+{
+    return std::tie(begin, duration, delay) > std::tie(other.begin, other.duration, other.delay);
+}
+
+void
+OmissionRecorder::SharedChannel::ServeUntil(int64_t time)
+{
+    constexpr int64_t LONGEST_WAIT = INT64_MAX / 4; // so that no overload overflows the sum
+    for (; !m_future.empty() && m_future.top().begin <= time; m_future.pop())
+    {
+        const auto& [begin, duration, delay] = m_future.top();
+        const int64_t wait = std::clamp<int64_t>(m_freeAt - begin, 0, LONGEST_WAIT);
+        m_freeAt = begin + wait + duration;
+        m_airTime += static_cast<double>(duration);
+        m_delayed += wait > duration + delay ? static_cast<double>(duration) : 0;
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,47 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "offered-load.h"
+
+#include "ns3/name-list.h"
+#include "ns3/node-group.h"
+
+#include <algorithm>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+NodeLoad
+OfferedLoad::Get(const std::string& key) const
+{
+    const auto found = nodes.find(key);
+    return found == nodes.end() ? NodeLoad() : found->second;
+}
+
+uint64_t
+OfferedLoad::GetLargestMessage() const
+{
+    uint64_t largest = 0;
+    for (const auto& [key, load] : nodes)
+    {
+        largest = std::max(largest, load.usesTcp ? load.largestMessage : 0);
+    }
+    return largest;
+}
+
+double
+OfferedLoad::GetArrivalRate(const NodeGroup& group, const Time& duration)
+{
+    const bool isKnown =
+        IsAmong(group.fields.at("arrivals"), {"periodic", "poisson", "bursts", "recorded"});
+    return isKnown && !duration.IsZero() ? group.CountMessages(duration) / duration.GetSeconds()
+                                         : 0;
+}
+
+} // namespace iotledger
+} // namespace ns3
