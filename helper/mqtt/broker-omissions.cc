@@ -62,9 +62,11 @@ CheckWebSocketLoad(const ScenarioPoint& scenario, const Host& host, OmissionReco
 {
     // From this utilization on, a tenth more CPU time makes a packet stay a fifth longer (M/M/1).
     constexpr double BUSY = 0.5;
-    const double threads = std::min<double>(scenario.GetNumber("mqtt.threads"), host.GetCores());
-    if (scenario.GetFlag("mqtt.webSocket") &&
-        host.GetBusyTime().GetSeconds() > BUSY * threads * omissions.GetLoadTime().GetSeconds())
+    const auto isBusy = [&omissions](const ResourceLoad& thread) {
+        return thread.busy.GetSeconds() > BUSY * omissions.GetLoadTime().GetSeconds();
+    };
+    const auto& threads = host.GetStrandLoads();
+    if (scenario.GetFlag("mqtt.webSocket") && std::any_of(threads.begin(), threads.end(), isBusy))
     {
         omissions.Add("mqtt.webSocket", OmissionList::WEBSOCKET_CPU);
     }

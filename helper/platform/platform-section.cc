@@ -202,7 +202,7 @@ DescribePlatformLoad(const ScenarioPoint& point, OfferedLoad& load)
     for (const auto& group : point.GetEntries("platform.applications"))
     {
         auto& own = load.nodes[NameListEntry("platform.applications", place++)];
-        own.largestMessage = group.GetSize("payload");
+        own.largestMessage = quantity::ParseSize(group.FindText("payload")).value_or(0);
         const bool callsLedger =
             !group.GetFlag("useGateway") || point.GetCount("platform.gateways.count") == 0;
         const auto rhythm = WorkRhythm::OfArrivals("platform", group);

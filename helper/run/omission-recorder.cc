@@ -6,8 +6,10 @@
 
 #include "omission-recorder.h"
 
+#include "ns3/flow-channel.h"
 #include "ns3/link-omissions.h"
 #include "ns3/network-description.h"
+#include "ns3/scenario-point.h"
 #include "ns3/shared-network.h"
 #include "ns3/simulator.h"
 #include "ns3/socket-waits.h"
@@ -22,6 +24,24 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+/// @return [B] more than an MQTT ping or acknowledgement has on a link. Clients that have connected
+/// together also ping together, which delays little else.
+uint32_t
+CountPingBytes(const ScenarioPoint& scenario)
+{
+    constexpr uint32_t PACKET = 5;      // [B] a PUBACK has 4
+    constexpr uint32_t TLS_RECORD = 29; // [B] that TLS 1.2 adds; 1.3 adds 22
+    constexpr uint32_t FRAME = 6;       // [B] of a WebSocket client (RFC 6455, section 5.2)
+    const bool hasTls = scenario.GetText("network.transport") == "tls";
+    const bool hasFrames = scenario.Has("mqtt") && scenario.GetFlag("mqtt.webSocket");
+    return FlowChannel::HEADERS + PACKET + (hasTls ? TLS_RECORD : 0) + (hasFrames ? FRAME : 0);
+}
+
+} // namespace
+
 OmissionRecorder::OmissionRecorder(const SharedNetwork& network)
     : m_network(network)
 {
@@ -35,6 +55,7 @@ OmissionRecorder::WatchRadios()
         return;
     }
     const OfferedLoad load = LinkOmissions::DescribeLoad(m_network.scenario);
+    const uint32_t pingBytes = CountPingBytes(m_network.scenario);
     for (const auto& node : m_network.nodes)
     {
         const uint32_t id = node.node->GetId();
@@ -46,10 +67,12 @@ OmissionRecorder::WatchRadios()
         }
         auto& [first, channel] = m_channels[{nodes->site, nodes->link.profile}];
         first = first ? first : nodes;
-        const auto add = [shared = &channel, id, delay = nodes->link.delay.GetTimeStep()](
-                             const Time& begin,
-                             const Time& end) {
-            shared->Add(id, begin.GetTimeStep(), end.GetTimeStep() - begin.GetTimeStep(), delay);
+        const int64_t delay = nodes->link.delay.GetTimeStep();
+        const int64_t ping =
+            nodes->broker ? nodes->link.rate->CalculateBytesTxTime(pingBytes).GetTimeStep() : 0;
+        const auto add = [shared = &channel, id, delay, ping](const Time& begin, const Time& end) {
+            const int64_t duration = end.GetTimeStep() - begin.GetTimeStep();
+            shared->Add(id, {begin.GetTimeStep(), duration, delay, duration > ping});
         };
         radio->TraceConnectWithoutContext("Used", MakeSink<Time, Time>(add));
         if (LinkOmissions::CanBePaged(*nodes) && !load.Get(nodes->set->key).isAddressed.has_value())
@@ -141,15 +164,15 @@ OmissionRecorder::WatchPaging(Radio& radio, const NodeDescription& nodes)
 }
 
 void
-OmissionRecorder::SharedChannel::Add(uint32_t node, int64_t begin, int64_t duration, int64_t delay)
+OmissionRecorder::SharedChannel::Add(uint32_t node, const Transmission& transmission)
 {
-    if (duration == 0) // an acknowledgement at message level
+    if (transmission.duration == 0) // an acknowledgement at message level
     {
         return;
     }
     m_firstNode = m_firstNode.value_or(node);
     m_hasSeveralNodes = m_hasSeveralNodes || node != *m_firstNode;
-    m_future.push({begin, duration, delay});
+    m_future.push(transmission);
     ServeUntil(Simulator::Now().GetTimeStep());
 }
 
@@ -172,11 +195,12 @@ OmissionRecorder::SharedChannel::ServeUntil(int64_t time)
     constexpr int64_t LONGEST_WAIT = INT64_MAX / 4; // so that no overload overflows the sum
     for (; !m_future.empty() && m_future.top().begin <= time; m_future.pop())
     {
-        const auto& [begin, duration, delay] = m_future.top();
+        const auto& [begin, duration, delay, hasData] = m_future.top();
         const int64_t wait = std::clamp<int64_t>(m_freeAt - begin, 0, LONGEST_WAIT);
         m_freeAt = begin + wait + duration;
-        m_airTime += static_cast<double>(duration);
-        m_delayed += wait > duration + delay ? static_cast<double>(duration) : 0;
+        const double counted = hasData ? static_cast<double>(duration) : 0;
+        m_airTime += counted;
+        m_delayed += wait > duration + delay ? counted : 0;
     }
 }
 

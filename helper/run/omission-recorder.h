@@ -55,28 +55,28 @@ class OmissionRecorder
     class SharedChannel
     {
       public:
-        /// @param begin may be in the future @param delay of the node's link
-        void Add(uint32_t node, int64_t begin, int64_t duration, int64_t delay);
+        struct Transmission
+        {
+            int64_t begin; //!< may be in the future
+            int64_t duration;
+            int64_t delay; //!< of the node's link
+            bool hasData;  //!< otherwise it occupies the channel, but its own wait does not count
+
+            bool operator>(const Transmission& other) const;
+        };
+
+        void Add(uint32_t node, const Transmission& transmission);
 
         /// @return whether over a third of the air time would wait for longer than it takes on its
         /// own link. With random arrivals, that is so from a utilization of two thirds (M/D/1).
         bool IsCrowded();
 
       private:
-        struct Transmission
-        {
-            int64_t begin;
-            int64_t duration;
-            int64_t delay;
-
-            bool operator>(const Transmission& other) const;
-        };
-
         void ServeUntil(int64_t time);
 
         std::priority_queue<Transmission, std::vector<Transmission>, std::greater<>> m_future;
         int64_t m_freeAt{0};
-        double m_airTime{0};
+        double m_airTime{0}; //!< of data
         double m_delayed{0}; //!< the air time that has waited for so long
         std::optional<uint32_t> m_firstNode;
         bool m_hasSeveralNodes{false};

@@ -383,6 +383,7 @@ def short_timeouts(settings):
     return [str(warning) for warning in warnings if warning.code is il.Code.SHORT_TIMEOUT]
 
 
+@pytest.mark.long
 def test_a_timeout_below_the_steps_is_warned_of_and_named_in_the_answer():
     (line,) = short_timeouts(SLOW)
     assert "authentication.timeout: the steps of dtls alone take 90s" in line and "30s" in line

@@ -65,7 +65,7 @@ def test_a_burst_is_warned_although_its_mean_load_is_low():
     assert warned_only_by_the_run({**RADIO, **authentication(50, **rare)}) == []
 
 
-def test_connecting_before_the_load_does_not_count():
+def test_connecting_together_and_pinging_together_do_not_count():
     traffic = {"duration": "10min", "startSpread": "0s", "publishers": {"count": 20}}
     settings = {**RADIO, "traffic": traffic, "traffic.publishers.interval": "10min"}
     assert warned_only_by_the_run({**settings, "network.transport": "tls"}) == []
@@ -141,7 +141,9 @@ def test_a_program_that_asks_for_load_averages_is_warned():
     async def monitor(node):
         await node.subscribe("$SYS/broker/load/#")
 
-    (line,) = warned_only_by_the_run({"devices": {"duration": "2s", "monitor.program": monitor}})
+    (line,) = warned_only_by_the_run(
+        {"devices": {"duration": "2s", "monitor": {"program": monitor}}}
+    )
     assert "load averages" in line
 
 
@@ -153,7 +155,7 @@ def test_saving_a_large_database_is_warned(change, count):
     # 1 MB per second waits for a subscriber that is down, and is saved after 21 s.
     settings = {
         **MESSAGE,
-        "mqtt": {"qos": 1, "persistence": True, "cleanSession": False, "autosaveInterval": "20s"},
+        "mqtt": {"qos": 1, "persistence": True, "autosaveInterval": "20s"},
         "traffic": {"duration": "25s", "publishers": {"payload": "1MB", "interval": "1s"}},
         "faults": [{"type": "crash", "node": "subscriber1", "at": "2s", "until": "24s"}],
     }
@@ -163,7 +165,7 @@ def test_saving_a_large_database_is_warned(change, count):
 
 @pytest.mark.parametrize("changes, count", [(1, 1), (100, 0)])
 def test_saving_at_every_change_is_warned(changes, count):
-    mqtt = {"qos": 1, "persistence": True, "cleanSession": False, "autosaveChanges": changes}
+    mqtt = {"qos": 1, "persistence": True, "autosaveChanges": changes}
     traffic = {"duration": "1s", "publishers": {"interval": "1ms"}}
     found = warned_only_by_the_run({**MESSAGE, "mqtt": mqtt, "traffic": traffic})
     assert len(found) == count and all("mqtt.autosaveChanges" in line for line in found)
