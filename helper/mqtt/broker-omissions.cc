@@ -19,29 +19,31 @@ namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
 
+/// Warns if the broker would take long to save what it holds now. @param connectionMemory [B]
 void
-WatchBrokerOmissions(MqttBroker& broker, uint64_t connectionMemory, OmissionRecorder& omissions)
+CheckDatabaseSize(const MqttBroker& broker, uint64_t connectionMemory, OmissionRecorder& omissions)
 {
     // mosquitto saves in its only thread (src/loop.c). In its issue 3110, 125 MB stopped it for 6
     // s. This takes half a second at that rate, and 10 ms at the default rate of a Disk.
     constexpr uint64_t LARGE_DATABASE = 10'000'000; // [B]
-    // Each save syncs the disk, which takes 0.44 ms by default (Disk): a fifth of this interval.
-    constexpr double SHORT_INTERVAL = 2.2e-3; // [s]
-    const auto checkSave = [&broker, connectionMemory, &omissions, saves = 0.0]() mutable {
-        const uint64_t connections = broker.GetConnectedClients() * connectionMemory;
-        if (broker.GetMemory() > connections + LARGE_DATABASE)
-        {
-            omissions.Add("mqtt.persistence",
-                          "the time to save. The broker held over 10 MB of messages when it saved, "
-                          "and a real mosquitto serves no client meanwhile: 125 MB can take 6 s");
-        }
-        if (++saves * SHORT_INTERVAL > std::max(1.0, omissions.GetLoadTime().GetSeconds()))
-        {
-            omissions.Add("mqtt.autosaveChanges",
-                          "the time to save. The broker saved hundreds of times per second, and a "
-                          "real mosquitto waits for its disk each time");
-        }
+    if (broker.GetMemory() > broker.GetConnectedClients() * connectionMemory + LARGE_DATABASE)
+    {
+        omissions.Add("mqtt.persistence",
+                      "the time to save. The broker had over 10 MB of messages to save, and a real "
+                      "mosquitto serves no client meanwhile: 125 MB can take 6 s");
+    }
+}
+
+} // namespace
+
+void
+WatchBrokerOmissions(MqttBroker& broker, uint64_t connectionMemory, OmissionRecorder& omissions)
+{
+    const auto checkSave = [&broker, connectionMemory, &omissions] {
+        CheckDatabaseSize(broker, connectionMemory, omissions);
     };
     broker.TraceConnectWithoutContext("Saved", MakeSink<>(checkSave));
 
@@ -55,6 +57,33 @@ WatchBrokerOmissions(MqttBroker& broker, uint64_t connectionMemory, OmissionReco
     broker.TraceConnectWithoutContext(
         "Subscribed",
         MakeSink<const std::string&, const std::string&>(checkFilter));
+}
+
+void
+CheckSavesOnChanges(const ScenarioPoint& scenario,
+                    const MqttBroker& broker,
+                    uint64_t connectionMemory,
+                    OmissionRecorder& omissions)
+{
+    // Each save syncs the disk, which takes 0.44 ms by default (Disk): a fifth of this interval.
+    constexpr double SHORT_INTERVAL = 2.2e-3; // [s]
+    const std::string key = "mqtt.autosaveChanges";
+    if (!scenario.GetFlag("mqtt.persistence") || !scenario.Find(key) || scenario.GetCount(key) == 0)
+    {
+        return;
+    }
+    const uint64_t saves = broker.GetStatistics().publishReceived / scenario.GetCount(key);
+    if (saves > 0)
+    {
+        CheckDatabaseSize(broker, connectionMemory, omissions);
+    }
+    if (static_cast<double>(saves) * SHORT_INTERVAL >
+        std::max(1.0, omissions.GetLoadTime().GetSeconds()))
+    {
+        omissions.Add(key,
+                      "the time to save. A real mosquitto would save hundreds of times per second, "
+                      "and wait for its disk each time");
+    }
 }
 
 void

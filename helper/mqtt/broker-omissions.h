@@ -19,11 +19,18 @@ class MqttBroker;
 class OmissionRecorder;
 class ScenarioPoint;
 
-/// Warns if a broker saves much or often, or a client asks for its load averages. Internal.
+/// Warns if a broker saves much, or a client asks for its load averages. Internal.
 /// @param connectionMemory [B] of each connection @param omissions must outlive the broker's run
 void WatchBrokerOmissions(MqttBroker& broker,
                           uint64_t connectionMemory,
                           OmissionRecorder& omissions);
+
+/// Warns if mqtt.autosaveChanges has a real broker save much or often. The simulated one skips
+/// these saves unless a fault can need them. Call it at the end of the run. Internal.
+void CheckSavesOnChanges(const ScenarioPoint& scenario,
+                         const MqttBroker& broker,
+                         uint64_t connectionMemory,
+                         OmissionRecorder& omissions);
 
 /// Warns if a broker with WebSocket was so busy that its further CPU time would matter. Call it at
 /// the end of the run. Internal.

@@ -302,6 +302,10 @@ MqttPart::Finish()
         if (broker.program)
         {
             const Host& host = *broker.environment.machine.host;
+            CheckSavesOnChanges(m_network.scenario,
+                                *broker.program,
+                                m_profile->GetConnectionMemory(),
+                                *m_network.omissions);
             CheckWebSocketLoad(m_network.scenario, host, *m_network.omissions);
         }
     }

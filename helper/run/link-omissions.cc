@@ -110,11 +110,17 @@ LinkOmissions::MayApply(const ScenarioPoint& point, const OfferedLoad& load)
 }
 
 bool
-LinkOmissions::CanBePaged(const NodeDescription& nodes)
+LinkOmissions::HasModem(const NodeDescription& nodes)
 {
     const auto& radio = nodes.link.radio;
     return HasOwnChannel(nodes) && radio && !radio->GetSleepAfter().IsZero() &&
-           radio->GetListenInterval().IsZero() && !radio->GetActiveTimer();
+           radio->GetListenInterval().IsZero();
+}
+
+bool
+LinkOmissions::CanBePaged(const NodeDescription& nodes)
+{
+    return HasModem(nodes) && !nodes.link.radio->GetActiveTimer();
 }
 
 void

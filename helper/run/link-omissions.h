@@ -46,7 +46,10 @@ class LinkOmissions
     /// @return false if no rule can apply, so that the network need not be described.
     static bool MayApply(const ScenarioPoint& point, const OfferedLoad& load);
 
-    /// @return whether the nodes have a modem that the network pages while it sleeps.
+    /// @return whether the nodes have a cellular modem: a radio that sleeps, and awaits no beacons.
+    static bool HasModem(const NodeDescription& nodes);
+
+    /// @return whether the nodes have a modem that the network can reach whenever it sleeps.
     static bool CanBePaged(const NodeDescription& nodes);
 
     void Check(const OfferedLoad& load); //!< applies all rules

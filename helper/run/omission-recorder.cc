@@ -36,8 +36,7 @@ CountPingBytes(const ScenarioPoint& scenario)
     constexpr uint32_t TLS_RECORD = 29; // [B] that TLS 1.2 adds; 1.3 adds 22
     constexpr uint32_t FRAME = 6;       // [B] of a WebSocket client (RFC 6455, section 5.2)
     const bool hasTls = scenario.GetText("network.transport") == "tls";
-    const bool hasFrames = scenario.Has("mqtt") && scenario.GetFlag("mqtt.webSocket");
-    return FlowChannel::HEADERS + PACKET + (hasTls ? TLS_RECORD : 0) + (hasFrames ? FRAME : 0);
+    return FlowChannel::HEADERS + PACKET + FRAME + (hasTls ? TLS_RECORD : 0);
 }
 
 } // namespace
@@ -65,16 +64,11 @@ OmissionRecorder::WatchRadios()
         {
             continue;
         }
-        auto& [first, channel] = m_channels[{nodes->site, nodes->link.profile}];
-        first = first ? first : nodes;
-        const int64_t delay = nodes->link.delay.GetTimeStep();
-        const int64_t ping =
-            nodes->broker ? nodes->link.rate->CalculateBytesTxTime(pingBytes).GetTimeStep() : 0;
-        const auto add = [shared = &channel, id, delay, ping](const Time& begin, const Time& end) {
-            const int64_t duration = end.GetTimeStep() - begin.GetTimeStep();
-            shared->Add(id, {begin.GetTimeStep(), duration, delay, duration > ping});
-        };
-        radio->TraceConnectWithoutContext("Used", MakeSink<Time, Time>(add));
+        // For cellular modems, a site is a region with any number of cells.
+        if (nodes->site.empty() || !LinkOmissions::HasModem(*nodes))
+        {
+            WatchChannel(*radio, id, *nodes, nodes->broker ? pingBytes : 0);
+        }
         if (LinkOmissions::CanBePaged(*nodes) && !load.Get(nodes->set->key).isAddressed.has_value())
         {
             WatchPaging(*radio, *nodes);
@@ -145,6 +139,32 @@ OmissionRecorder::Finish()
 }
 
 void
+OmissionRecorder::WatchChannel(Radio& radio,
+                               uint32_t node,
+                               const NodeDescription& nodes,
+                               uint32_t pingBytes)
+{
+    auto& [first, channel] = m_channels[{nodes.site, nodes.link.profile}];
+    first = first ? first : &nodes;
+    TimeValue joinTime;
+    radio.GetAttribute("JoinTime", joinTime);
+    const int64_t join = joinTime.Get().GetTimeStep();
+    const int64_t delay = nodes.link.delay.GetTimeStep();
+    const int64_t ping = nodes.link.rate->CalculateBytesTxTime(pingBytes).GetTimeStep();
+    const auto add = [shared = &channel, node, join, delay, ping](const Time& begin,
+                                                                  const Time& end) {
+        // A radio is also in use while it joins, and for no time by message level's
+        // acknowledgements.
+        const int64_t duration = end.GetTimeStep() - begin.GetTimeStep();
+        if (duration != join && duration != 0)
+        {
+            shared->Add(node, {begin.GetTimeStep(), duration, delay, duration > ping});
+        }
+    };
+    radio.TraceConnectWithoutContext("Used", MakeSink<Time, Time>(add));
+}
+
+void
 OmissionRecorder::WatchPaging(Radio& radio, const NodeDescription& nodes)
 {
     // Waits::beacon counts the packets to the node. It shows whether the one that has woken the
@@ -166,10 +186,6 @@ OmissionRecorder::WatchPaging(Radio& radio, const NodeDescription& nodes)
 void
 OmissionRecorder::SharedChannel::Add(uint32_t node, const Transmission& transmission)
 {
-    if (transmission.duration == 0) // an acknowledgement at message level
-    {
-        return;
-    }
     m_firstNode = m_firstNode.value_or(node);
     m_hasSeveralNodes = m_hasSeveralNodes || node != *m_firstNode;
     m_future.push(transmission);

@@ -82,6 +82,11 @@ class OmissionRecorder
         bool m_hasSeveralNodes{false};
     };
 
+    /// @param pingBytes [B] up to which a packet has no data
+    void WatchChannel(Radio& radio,
+                      uint32_t node,
+                      const NodeDescription& nodes,
+                      uint32_t pingBytes);
     void WatchPaging(Radio& radio, const NodeDescription& nodes);
 
     const SharedNetwork& m_network;

@@ -101,7 +101,10 @@ def test_devices_call_only_endorsing_peers():
 def test_only_endorsing_peers_count_toward_the_limit_of_gossip_messages():
     scenario = mixed(**{PEERS: 2000})
 
-    assert scenario.core.at_point({}).get(MEMBERSHIP) == "messages" and not scenario.warnings
+    assert scenario.core.at_point({}).get(MEMBERSHIP) == "messages"
+    assert [warning.key for warning in scenario.diagnostics] == [
+        "fabric.organizations[].endorsingPeers"  # of the anchor peers, and none of the membership
+    ]
     assert scenario.core.work.gossip_connections == 3 * 2
 
 

@@ -148,7 +148,7 @@ def test_omitted_options_have_mosquittos_defaults(load):
         ("persistent_client_expiration 2y", "sessionExpiry", None, ""),
         ("persistent_client_expiration 30m", "sessionExpiry", None, "months"),
         ("persistence 1\nautosave_on_changes 1\nautosave_interval 7", "autosaveChanges", 7, ""),
-        ("max_connections 9\nglobal_max_connections 5", "maxConnections", 5, ""),
+        ("max_connections 9\nglobal_max_connections 5", "maxConnections", 5, "mosquitto 2.1"),
         ("auto_id_prefix a # b", "autoIdPrefix", "a # b", "remark"),
         (BRIDGE + "bridge_cafile ca.pem # ours", "bridgedBrokers", 1, "remark"),
         ("log_dest stdout\nmemory_limit 0\nlistener 9001\nmax_qos 0", "maxQos", None, ""),

@@ -58,6 +58,25 @@ def test_a_single_node_or_separate_sites_share_no_channel():
     assert warned_only_by_the_run({**RADIO, **sensors(2, **busy), **topology}) == []
 
 
+def test_modems_at_a_site_may_be_in_different_cells():
+    fleet = {**MESSAGE, "network.link.profile": "nb-iot", **sensors(20, 500)}
+    assert warned_only_by_the_run(fleet)
+    sites = {"type": "sites", "sites": [{"name": "France", "nodes": "*"}], "delays": "1ms"}
+    assert warned_only_by_the_run({**fleet, "network.topology": sites}) == []
+
+
+def test_joining_a_network_after_deep_sleep_takes_no_air_time():
+    async def sleeper(node):
+        while True:
+            await node.deep_sleep("1min")
+            await node.connect()
+            await node.publish("data", b"", size=100, qos=1)
+
+    devices = {"duration": "5min", "sensor": {"program": sleeper, "count": 10}}
+    settings = {**MESSAGE, "network.link.profile": "wifi", "hosts.sensor.profile": "esp32"}
+    assert warned_only_by_the_run({**settings, "devices": devices}) == []
+
+
 def test_a_burst_is_warned_although_its_mean_load_is_low():
     rare = {"interval": "10min", "duration": "20min"}
     (line,) = warned_only_by_the_run({**RADIO, **authentication(50, startSpread="0s", **rare)})
