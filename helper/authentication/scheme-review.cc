@@ -9,8 +9,10 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/offered-load.h"
 #include "ns3/omission-list.h"
+#include "ns3/scenario-key.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/scenario-schema.h"
 
 #include <algorithm>
 #include <cmath>
@@ -63,6 +65,14 @@ ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
         }
     }
     const std::string key = "authentication.timeout";
+    // To list the steps of TLS with RSA, an authority's keys must be generated, at each point of a
+    // sweep. No bundled host comes near the default timeout with them.
+    if (settings.chosen == AuthenticationSettings::TLS &&
+        point.GetText("network.tls.certificate").rfind("rsa", 0) == 0 &&
+        point.GetText(key) == ScenarioSchema::Get(key).GetDefault())
+    {
+        return;
+    }
     const double seconds = MeasureComputation(ListChosenSteps(point));
     if (seconds > point.GetTime(key).GetSeconds())
     {
@@ -83,20 +93,23 @@ DescribeSchemeLoad(const ScenarioPoint& point, OfferedLoad& load)
     const auto& settings = point.Get<AuthenticationSettings>();
     const double rate =
         OfferedLoad::GetArrivalRate(settings.arrivals, point.GetTime("authentication.duration"));
-    for (const auto& step : ListChosenSteps(point))
+    const bool isTls = settings.chosen == AuthenticationSettings::TLS;
+    const AuthenticationScheme scheme = settings.GetChosen();
+    for (const auto& step : scheme.GetSteps())
     {
         if (step.to.empty())
         {
             continue;
         }
-        const uint64_t bytes = (step.bits.value_or(0) + 7) / 8;
-        for (const auto& party : {step.party, step.to})
+        constexpr uint64_t SHORTEST_HANDSHAKE = 372 + 141; // [B] TLS 1.2, resumed (doc/tcp.rst)
+        const uint64_t bytes = isTls ? SHORTEST_HANDSHAKE : step.GetBytes();
+        for (const auto& party : {step.from, step.to})
         {
             auto& own = load.nodes["authentication.parties." + party];
             own.byteRate += rate * static_cast<double>(bytes) / settings.parties.at(party);
             own.largestMessage = std::max(own.largestMessage, bytes);
             own.isAddressed = own.isAddressed.value_or(party == step.to); // by its first message
-            own.usesTcp = step.transport != "udp";
+            own.usesTcp = isTls || point.GetText("authentication.transport") != "udp";
         }
     }
 }

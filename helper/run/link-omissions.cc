@@ -30,7 +30,8 @@ constexpr double VISIBLE_SHARE = 0.01;
 constexpr double ASYMMETRY = 10;
 /// The utilization from which waiting for a shared channel takes as long as sending (M/M/1).
 constexpr double CROWDED = 0.5;
-// Linux kept its receive window at 80 KB in a third of our transfers of 10 MB (doc/tcp.rst).
+// Linux kept its receive window at 80 KB in a third of our transfers of 10 MB, which then took 2 to
+// 13 times as long (doc/tcp.rst).
 constexpr uint64_t LONG_TRANSFER = 10'000'000; //!< [B]
 constexpr double STUCK_WINDOW = 80'000;        //!< [B]
 
@@ -102,7 +103,9 @@ LinkOmissions::MayApply(const ScenarioPoint& point, const OfferedLoad& load)
                link.Find(prefix + "natTimeout");
     };
     const auto entries = point.GetEntries("network.links");
-    return load.GetLargestMessage() > point.GetSize("network.mtu") ||
+    const uint64_t window =
+        point.GetSize("network.mtu") * point.GetCount("network.tcp.initialCwnd");
+    return load.GetLargestMessage() >= std::min(window, LONG_TRANSFER) ||
            isSpecial(point, "network.link.") ||
            std::any_of(entries.begin(), entries.end(), [&](const ScenarioFields& entry) {
                return isSpecial(entry, "");
@@ -272,12 +275,12 @@ LinkOmissions::CheckReceiveWindow(const NodeDescription& nodes, uint64_t bytes)
 {
     const double inFlight = // [B] in a round trip of the link
         GetBitsPerSecond(nodes.link.rate) / 8 * 2 * nodes.link.delay.GetSeconds();
-    if (bytes >= LONG_TRANSFER && inFlight > STUCK_WINDOW)
+    if (bytes >= LONG_TRANSFER && inFlight > 2 * STUCK_WINDOW)
     {
         Report(nodes,
                "delay",
                "that Linux's receive window can stay at 80 KB. Some real transfers of 10 MB or "
-               "more take several times as long on such a link");
+               "more take at least twice as long on such a link");
     }
 }
 
