@@ -50,7 +50,7 @@ def unit_warnings(scenario):
         ("link.loss=0,1,5%", "1 has no unit, so it means 100%", "0,1%,5%"),
         ("link.loss=0.07,1 %", "0.07 has no unit, so it means 7%", "0.07%,1%"),
         ("payload=10KB,50,100", "50 has no unit, so it means 50B", "10KB,50KB,100KB"),
-        ("payload=8,9,20KB,10,20MB", "8 has no unit, so it means 8B", "8KB,9KB,20KB,10MB,20MB"),
+        ("payload=9,10,20KB,8,9MB", "9 has no unit, so it means 9B", "9KB,10KB,20KB,8MB,9MB"),
         ("payload=1MB,50,10KB", "50 has no unit, so it means 50B", "1MB,50KB,10KB"),
         ("payload=512,1KB", "512 has no unit, so it means 512B", "512KB,1KB"),
     ],

@@ -63,7 +63,8 @@ devices:
 faults:
   - { type: link-down, node: sensor15, at: 10s, until: 20s }
   - { type: crash, node: orderer5, at: 30s, until: 40s }
-  - { type: restart, node: peer2.farm, at: 5s }
+  - { type: crash, node: peer2.farm, at: 1s }
+  - { type: restart, node: peer2.farm, at: 15s }
 sweep:
   mqtt.qos: [0, 1]
   fabric.BatchSize.PreferredMaxBytes: [1MB, 2MB]
