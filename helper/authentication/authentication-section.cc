@@ -373,6 +373,16 @@ class AuthenticationSection : public Section
     {
         DescribePartyUse(point, use);
     }
+
+    void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
+    {
+        ReviewScheme(point, warnings);
+    }
+
+    void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
+    {
+        DescribeSchemeLoad(point, load);
+    }
 };
 
 const AuthenticationSection AUTHENTICATION_SECTION("authentication");
