@@ -2014,8 +2014,8 @@ TABLES: dict[str, dict[str, Any]] = {
     },
     "parameters": {
         "row": (
-            "One row for each cost parameter and main setting that applies to the scenario. iot-ledger "
-            "sensitivity varies them."),
+            "One row for each cost parameter and main setting that a node takes. iot-ledger sensitivity varies "
+            "them."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
