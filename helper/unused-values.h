@@ -46,10 +46,10 @@ class UnusedValues
 
     void AddFiles(const ScenarioValue& value);
 
-    std::set<std::string> m_files;                 //!< in which the user has written keys
-    std::map<std::string, ScenarioEntry> m_axes;   //!< by their keys without brackets
-    std::set<std::string> m_taken;                 //!< by place, such as network.links[2].delay
-    std::map<std::string, Diagnostic> m_unused;    //!< by place, at the points so far
+    std::set<std::string> m_files;               //!< in which the user has written keys
+    std::map<std::string, ScenarioEntry> m_axes; //!< by their keys without brackets
+    std::set<std::string> m_taken;               //!< by place, such as network.links[2].delay
+    std::map<std::string, Diagnostic> m_unused;  //!< by place, at the points so far
 };
 
 } // namespace iotledger

@@ -77,11 +77,10 @@ DescribeAuthentication()
     static const KeyNeed step{
         [](const ValueContext& value) { return !value.use.roles.at(value.name).idle; },
         {"no effect, because no step names this party", "give it a step, or remove it"}};
-    static const KeyNeed ownScheme{
-        [](const ValueContext& value) {
-            return value.point.GetText("authentication.scheme") != "tls";
-        },
-        {"no effect on the scheme tls, which uses TCP"}};
+    static const KeyNeed ownScheme{[](const ValueContext& value) {
+                                       return value.point.GetText("authentication.scheme") != "tls";
+                                   },
+                                   {"no effect on the scheme tls, which uses TCP"}};
     // clang-format off
     section.keys = {
         Structure("authentication.parties", Shape::FREE, "a map such as { sensor: 200, server: 1 }",
@@ -110,8 +109,8 @@ DescribeAuthentication()
         Attribute("authentication.transport", options, "Transport")
             .WithChoices({"udp", "tcp", "mqtt"}),
         Attribute("authentication.connection", options, "Connection").WithChoices({"new", "open"})
-            .OnlyWith({{"authentication.transport", "tcp"}, tls, {"authentication.transport", "mqtt"}})
-            .RelievedByChange("new", "open"),
+            .OnlyWith({{"authentication.transport", "tcp"}, tls,
+                       {"authentication.transport", "mqtt"}}).RelievedByChange("new", "open"),
         Attribute("authentication.timeout", options, "Timeout").RelievedBy(Relief::DOUBLING)
             .AsTimer(),
         Attribute("authentication.udp.retransmissionTimeout", options, "RetransmissionTimeout")

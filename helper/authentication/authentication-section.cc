@@ -159,10 +159,13 @@ ChooseScheme(ScenarioPoint& point, AuthenticationSettings& settings)
     }
     settings.chosen = point.FindText(key).empty() ? tls : point.GetText(key);
     settings.device = ReadDevice(point, settings);
+    if (settings.chosen == tls || (!point.Has("mqtt") && !point.Has("fabric")))
+    {
+        point.AssumeConditions("network.transport"); // it does not decide who has TLS
+    }
     if (settings.chosen == tls)
     {
         settings.tlsServer = ReadTlsServer(point, settings);
-        point.AssumeConditions("network.transport");
     }
     else if (settings.schemes.count(settings.chosen) == 0)
     {

@@ -147,6 +147,47 @@ WarnOfUnlikeHosts(ScenarioPoint& point, const std::string& party, const PartyHos
     }
 }
 
+/// Warns of a swept host profile that can change only the energy, since all times are given.
+void
+WarnOfUnchargedProfiles(ScenarioPoint& point, const NodeIndex& index)
+{
+    const auto& settings = point.Get<AuthenticationSettings>();
+    const auto* sweep = point.FindWritten("sweep");
+    if (!sweep || settings.chosen == AuthenticationSettings::TLS || point.Has("mqtt") ||
+        point.Has("fabric"))
+    {
+        return;
+    }
+    const AuthenticationScheme scheme = settings.GetChosen();
+    std::map<std::string, bool> isCharged; // by the key that names a profile
+    for (const auto& party : scheme.GetParties())
+    {
+        for (const auto& [host, profile] : ListPartyHosts(point, index, party))
+        {
+            const auto key = host->ownProfile ? "hosts." + host->name : "crypto";
+            bool& charged = isCharged[key + ".profile"];
+            for (const auto& step : scheme.GetSteps())
+            {
+                for (const auto& [operation, count] : step.compute)
+                {
+                    charged = charged || (step.from == party &&
+                                          FindGivenCost(operation, host->operations).empty());
+                }
+            }
+        }
+    }
+    for (const auto& [key, charged] : isCharged)
+    {
+        if (!charged && sweep->Find(key))
+        {
+            point.Warn(DiagnosticCode::NO_EFFECT,
+                       key,
+                       "no effect on CPU times, because no step takes its time from this profile",
+                       "given times hold on every board; sweep them, or hosts.NAME.speed");
+        }
+    }
+}
+
 } // namespace
 
 void
@@ -169,6 +210,7 @@ CheckSchemeCosts(ScenarioPoint& point)
     {
         throw ScenarioError(errors);
     }
+    WarnOfUnchargedProfiles(point, index);
     if (settings.chosen == AuthenticationSettings::TLS)
     {
         CheckTlsTimes(point, index, settings.device, false);

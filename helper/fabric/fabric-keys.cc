@@ -86,11 +86,11 @@ DescribeFabric()
             return value.point.GetText("fabric.stateDatabase") == "CouchDB";
         },
         UnlessImplied("no effect on LevelDB", "set fabric.stateDatabase: CouchDB")};
-    static const KeyNeed secondPeer{
-        [](const ValueContext&, const NodeDescription& nodes) {
-            return nodes.set->role == "peer" && (nodes.count > 1 || nodes.numbers[0].first > 1);
-        },
-        {"no effect, because no organization has a second peer"}};
+    static const KeyNeed secondPeer{[](const ValueContext&, const NodeDescription& nodes) {
+                                        return nodes.set->role == "peer" &&
+                                               (nodes.count > 1 || nodes.numbers[0].first > 1);
+                                    },
+                                    {"no effect, because no organization has a second peer"}};
     // clang-format off
     section.keys = {
         Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1", "3.1.4"}),

@@ -321,39 +321,6 @@ AssignLedgerNodes(const ScenarioPoint& point, NodePlan& plan)
     }
 }
 
-/// Adds the names that a value may call: its texts, and those of the operations that it weights.
-void
-AddCalledNames(const ScenarioValue& value, std::set<std::string>& names)
-{
-    names.insert(value.text);
-    for (const auto& item : value.items)
-    {
-        AddCalledNames(item, names);
-        const auto* weights = item.Find("operations");
-        for (const auto& weight : weights ? weights->entries : std::vector<ScenarioEntry>())
-        {
-            names.insert(weight.key);
-        }
-    }
-    for (const auto& entry : value.entries)
-    {
-        AddCalledNames(entry.value, names);
-    }
-}
-
-void
-DescribeLedgerUse(const ScenarioPoint& point, ScenarioUse& use)
-{
-    use.hasRounds = !point.Get<LedgerSettings>().workload.rounds.empty();
-    use.roles["client"].onlySetsUp = !use.hasRounds;
-    if (point.FindWritten("workload.operations"))
-    {
-        auto callers = point.Print();
-        callers.PutPath("workload.operations", {});
-        AddCalledNames(callers, use.calledNames);
-    }
-}
-
 /// @return whether a controller, or one that it consists of, is of a type.
 bool
 UsesController(const RateControlSpec& control, const std::string& type)
@@ -558,7 +525,8 @@ class FabricSection : public Section
                      const NetworkDescription& /* network */,
                      ScenarioUse& use) const override
     {
-        DescribeLedgerUse(point, use);
+        use.hasRounds = !point.Get<LedgerSettings>().workload.rounds.empty();
+        use.roles["client"].onlySetsUp = !use.hasRounds;
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -10,6 +10,7 @@
 #include "ns3/node-group.h"
 #include "ns3/own-parts.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -32,12 +33,20 @@ DescribeKeyVerification()
     const FactorRule ifRated = [](const FactorContext& context) {
         return UseIf(context.GetText("keyVerification.rate") != "0");
     };
-    static const KeyNeed delay{
+    static const KeyNeed answers{
         [](const ValueContext& value) {
-            return GetField(value.entry, "handlingDelay").text != "0s" ||
-                   GetField(value.entry, "answerDelay").text != "0s";
+            const std::string map = "keyVerification.verification.";
+            const bool isCached = value.point.GetText(map + "type") == "cached";
+            const auto& strategy = value.point.GetText(map + (isCached ? "underlying" : "type"));
+            return !IsAmong(strategy, {"digest", "ledger", "none"});
         },
-        {"no effect without handlingDelay or answerDelay"}};
+        {"no effect, because no device answers a verification with this strategy",
+         "devices do with broadcast and quorum"}};
+    static const KeyNeed delay{[](const ValueContext& value) {
+                                   return GetField(value.entry, "handlingDelay").text != "0s" ||
+                                          GetField(value.entry, "answerDelay").text != "0s";
+                               },
+                               {"no effect without handlingDelay or answerDelay"}};
     // clang-format off
     section.keys = {
         Own("keyVerification.protocol", Form::CHOICE, "mtp",
@@ -84,7 +93,8 @@ DescribeKeyVerification()
         Attribute("keyVerification.scheduling.handlingDelay", "DeviceScheduling", "HandlingDelay")
             .OnlyWith({delayed}).AsCost("scheduling delay").RelievedBy(Relief::HALVING),
         Attribute("keyVerification.scheduling.answerDelay", "DeviceScheduling", "AnswerDelay")
-            .OnlyWith({delayed}).AsCost("scheduling delay of an answer").RelievedBy(Relief::HALVING),
+            .OnlyWith({delayed}).AsCost("scheduling delay of an answer").RelievedBy(Relief::HALVING)
+            .Needs(answers),
         Attribute("keyVerification.protectTopicKey", "SscpRegistry", "ProtectTopicKey")
             .OnlyWith({sscp}),
         Own("keyVerification.verification.type", Form::CHOICE, "broadcast",

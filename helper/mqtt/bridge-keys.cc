@@ -18,11 +18,40 @@ namespace iotledger
 namespace
 {
 
+/// @return the values of another field at the bridges that a value of a bridge applies to.
+std::vector<std::string>
+ListBridgeValues(const ValueContext& value, const std::string& field)
+{
+    if (const auto* general = value.point.Find("mqtt.bridge." + field))
+    {
+        return {general->text};
+    }
+    if (!value.label.empty())
+    {
+        return {GetField(value.entry, field).text};
+    }
+    std::vector<std::string> texts;
+    for (const auto& bridge : value.point.GetEntries("mqtt.bridges"))
+    {
+        texts.push_back(bridge.FindText(field));
+    }
+    return texts;
+}
+
 /// @param at the name of the map, with its dot
 std::vector<ScenarioKey>
 DescribeBridgeFields(const std::string& at)
 {
     using namespace keytable;
+    static const KeyNeed lazy{[](const ValueContext& value) {
+                                  return IsAmong("lazy", ListBridgeValues(value, "startType"));
+                              },
+                              UnlessImplied("no effect without startType: lazy")};
+    static const KeyNeed notifying{[](const ValueContext& value) {
+                                       const auto chosen = ListBridgeValues(value, "notifications");
+                                       return IsAmong("local", chosen) || IsAmong("both", chosen);
+                                   },
+                                   UnlessImplied("no effect without notifications")};
     // clang-format off
     return {
         Structure(at + "topics", Shape::TEXTS, "a list of rules such as ['plant/# out 1']",
@@ -75,11 +104,12 @@ DescribeBridgeFields(const std::string& at)
             .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute(at + "notifications", "MqttBridge", "Notifications")
             .WithChoices({"none", "local", "both"}),
-        Attribute(at + "notificationTopic", "MqttBridge", "NotificationTopic").AsOutput(),
+        Attribute(at + "notificationTopic", "MqttBridge", "NotificationTopic").AsOutput()
+            .Needs(notifying),
         Attribute(at + "startType", "MqttBridge", "StartType")
             .WithChoices({"automatic", "lazy", "once", "never"}),
-        Attribute(at + "threshold", "MqttBridge", "Threshold").AsLimit(),
-        Attribute(at + "idleTimeout", "MqttBridge", "IdleTimeout").AsTimer(),
+        Attribute(at + "threshold", "MqttBridge", "Threshold").AsLimit().Needs(lazy),
+        Attribute(at + "idleTimeout", "MqttBridge", "IdleTimeout").AsTimer().Needs(lazy),
     };
     // clang-format on
 }

@@ -68,6 +68,18 @@ DescribeMqtt()
     static const KeyNeed nagle{
         [](const ValueContext& value) { return !value.point.GetFlag("mqtt.noDelay"); },
         UnlessImplied("no effect with mqtt.noDelay: true, which includes the broker")};
+    static const KeyNeed version5{
+        [](const ValueContext& value) {
+            const auto& point = value.point;
+            return point.GetCount("mqtt.protocolVersion") == 5 || point.Has("serve") ||
+                   point.GetCount("mqtt.bridgedBrokers") > 0;
+        },
+        UnlessImplied("no effect on MQTT 3.1.1 clients", "set mqtt.protocolVersion: 5")};
+    static const KeyNeed savesByTime{
+        [](const ValueContext& value) {
+            return IsAmong(value.point.FindText("mqtt.autosaveChanges"), {"", "0"});
+        },
+        UnlessImplied("no effect, because mqtt.autosaveChanges overrides it")};
     static const KeyNeed generalQos{
         TakesGeneralQos,
         UnlessImplied("no effect, because every client has a QoS of its own",
@@ -128,7 +140,7 @@ DescribeMqtt()
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared").AsTimer(),
         Attribute("mqtt.persistence", "MqttBroker", "Persistence").AsTimer(),
         Attribute("mqtt.autosaveInterval", "MqttBroker", "AutosaveInterval")
-            .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer(),
+            .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer().Needs(savesByTime),
         Attribute("mqtt.maxPacketSize", "MqttBroker", "MaxPacketSize").InBytes()
             .RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("mqtt.maxKeepAlive", Form::TIME, "",
@@ -141,7 +153,8 @@ DescribeMqtt()
         Attribute("mqtt.maxQos", "MqttBroker", "MaxQos").Optional().AsLimit(),
         Attribute("mqtt.retainAvailable", "MqttBroker", "RetainAvailable").Optional().AsLimit(),
         Attribute("mqtt.sysInterval", "MqttBroker", "SysInterval").Optional().AsTimer(),
-        Attribute("mqtt.maxTopicAlias", "MqttBroker", "MaxTopicAlias").Optional().AsLimit(),
+        Attribute("mqtt.maxTopicAlias", "MqttBroker", "MaxTopicAlias").Optional().AsLimit()
+            .Needs(version5),
         Attribute("mqtt.maxInflightBytes", "MqttBrokerOptions", "MaxInflightBytes")
             .InBytes().Optional().RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.messageSizeLimit", "MqttBrokerOptions", "MessageSizeLimit")

@@ -22,18 +22,6 @@ namespace iotledger
 namespace
 {
 
-/// @return a time attribute of the radio of some nodes; zero if their link behaves as a wire.
-Time
-GetRadioTime(const NodeDescription& nodes, const std::string& attribute)
-{
-    TimeValue time;
-    if (nodes.link.radio)
-    {
-        nodes.link.radio->GetAttribute(attribute, time);
-    }
-    return time.Get();
-}
-
 bool
 HasPowerSavingMode(const NodeDescription& nodes)
 {
@@ -140,7 +128,12 @@ BoardMaySleep(const NodeDescription& nodes)
 bool
 HasSleepingRadio(const NodeDescription& nodes)
 {
-    return GetRadioTime(nodes, "SleepAfter").IsStrictlyPositive();
+    TimeValue sleepAfter;
+    if (nodes.link.radio)
+    {
+        nodes.link.radio->GetAttribute("SleepAfter", sleepAfter);
+    }
+    return sleepAfter.Get().IsStrictlyPositive();
 }
 
 namespace keytable
@@ -164,20 +157,6 @@ SleepingRadio()
         UnlessImplied("no effect, because the radio has no sleepAfter",
                       "set it, or choose a link profile that sleeps",
                       DiagnosticCode::NO_EFFECT)};
-    return need;
-}
-
-const KeyNeed&
-CostOfSleep()
-{
-    static const KeyNeed need{
-        [](const ValueContext&, const NodeDescription& nodes) {
-            return nodes.link.energy || HasPowerSavingMode(nodes) ||
-                   !GetRadioTime(nodes, "WakeTime").IsZero() ||
-                   !GetRadioTime(nodes, "ListenInterval").IsZero();
-        },
-        UnlessImplied("no effect, because the radio's sleep changes neither delay nor energy",
-                      "add wakeTime, listenInterval, psm or a link profile")};
     return need;
 }
 
@@ -346,7 +325,8 @@ NoOtherCost()
             return use.runsProgram || IsCharged(value.name, given, use);
         },
         {"no effect, because another entry overrides it wherever the operation is computed",
-         "a host's own entry comes before crypto.operations, and one with a size before one without",
+         "a host's own entry comes before crypto.operations, and one with a size before one "
+         "without",
          DiagnosticCode::UNUSED_COST}};
     return need;
 }

@@ -59,8 +59,7 @@ struct RoleUse
 struct ScenarioUse
 {
     std::map<std::string, RoleUse> roles;
-    std::set<std::string> calledNames; //!< of the ledger's operations
-    bool hasRounds{false};             //!< of a workload, written or from a Caliper file
+    bool hasRounds{false}; //!< of a workload, written or from a Caliper file
 
     /// @return the use of some nodes; the default if no section has described their role.
     const RoleUse& Get(const NodeDescription& nodes) const;
@@ -117,7 +116,6 @@ namespace keytable
 
 const KeyNeed& SleepingBoard();
 const KeyNeed& SleepingRadio();
-const KeyNeed& CostOfSleep(); //!< that a radio's sleep changes a delay or an energy
 const KeyNeed& PowerSavingMode();
 const KeyNeed& BoardRadio(); //!< that neither a link profile nor a cell gives the radio's energy
 const KeyNeed& Nat();

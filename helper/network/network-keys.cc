@@ -71,14 +71,21 @@ DescribeNetwork()
                                 (has("broker") && host.GetText("mqtt.threads") != "1");
         return isParallel ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
     };
-    static const KeyNeed computation{
-        [](const ValueContext& value, const NodeDescription& nodes) {
-            const bool isGuest = nodes.set->role == "guest" && value.point.Has("serve");
-            const bool onlyRoutes = nodes.set->key == "storage.objects.nodes" &&
-                                    value.point.GetText("network.transport") != "tls";
-            return !isGuest && !onlyRoutes;
-        },
-        {"no effect, because none of its nodes is charged CPU time"}};
+    static const KeyNeed secondSite{[](const ValueContext& value, const NodeDescription& nodes) {
+                                        return nodes.site.empty() ||
+                                               nodes.site != value.network.GetGroups().front().site;
+                                    },
+                                    {"no effect, because all nodes are at one site",
+                                     "a node belongs to the first site that lists it"}};
+    static const KeyNeed computation{[](const ValueContext& value, const NodeDescription& nodes) {
+                                         const bool isGuest =
+                                             nodes.set->role == "guest" && value.point.Has("serve");
+                                         const bool onlyRoutes =
+                                             nodes.set->key == "storage.objects.nodes" &&
+                                             value.point.GetText("network.transport") != "tls";
+                                         return !isGuest && !onlyRoutes;
+                                     },
+                                     {"no effect, because none of its nodes is charged CPU time"}};
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",
@@ -122,7 +129,8 @@ DescribeNetwork()
             "One-way delays between the sites (for the topology type sites): a single delay for "
             "all pairs of sites, or a symmetric matrix such as [[0ms, 10ms], [10ms, "
             "0ms]].").OrSingle(Form::TIME)
-            .OnlyWith({sites}).AsCost("delays between the sites").RelievedBy(Relief::HALVING),
+            .OnlyWith({sites}).AsCost("delays between the sites").RelievedBy(Relief::HALVING)
+            .Needs(secondSite),
         Own("network.link.profile", Form::TEXT, "",
             "Link profile, which is a preset of link settings: wifi, wifi-power-save, 802.15.4, "
             "lte-m, nb-iot, lorawan-backhaul, a profile file, or none (a wired link). Other keys "
@@ -143,7 +151,7 @@ DescribeNetwork()
             .RelievedBy(Relief::HALVING, {"energy"}).Needs(SleepingRadio()),
         Attribute("network.link.sleepAfter", "Radio", "SleepAfter").Optional()
             .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"})
-            .Needs(CostOfSleep()).AsTimer(),
+            .AsTimer(),
         Attribute("network.link.listenInterval", "Radio", "ListenInterval").Optional()
             .AsSetting("listen interval of the radio")
             .RelievedBy(Relief::HALVING, {"energy"}).Needs(SleepingRadio()).AsTimer(),
@@ -234,7 +242,7 @@ DescribeNetwork()
             .Needs(SleepingRadio()),
         Attribute("network.links[].sleepAfter", "Radio", "SleepAfter").Optional()
             .AsCost("time until the radio sleeps").RelievedBy(Relief::DOUBLING, {"energy"})
-            .Needs(CostOfSleep()).AsTimer(),
+            .AsTimer(),
         Attribute("network.links[].listenInterval", "Radio", "ListenInterval").Optional()
             .AsSetting("listen interval of the radio").RelievedBy(Relief::HALVING)
             .Needs(SleepingRadio()).AsTimer(),

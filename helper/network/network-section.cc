@@ -128,6 +128,7 @@ ExpandDelays(ScenarioValue& written)
     }
     auto matrix = ScenarioValue::MakeList({});
     matrix.location = delay.location;
+    matrix.text = delay.text; // without sites, nothing else shows that it was written
     for (std::size_t site = 0; site < sites; ++site)
     {
         matrix.items.push_back(ScenarioValue::MakeList(std::vector(sites, delay)));

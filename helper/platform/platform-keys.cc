@@ -29,18 +29,16 @@ DescribePlatform()
     const FactorRule ifBatching = [](const FactorContext& gateways) {
         return gateways.GetText("batchSize") != "1" ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
     };
-    static const KeyNeed gateways{
-        [](const ValueContext& value) {
-            return value.point.Find("platform.gateways.count") &&
-                   value.point.GetCount("platform.gateways.count") > 0;
-        },
-        UnlessImplied("no effect without platform.gateways.count")};
-    static const KeyNeed timeToVary{
-        [](const ValueContext& value) {
-            return GetField(value.entry, "computeTime").text != "0s" ||
-                   GetField(value.entry, "actTime").text != "0s";
-        },
-        {"no effect without computeTime or actTime"}};
+    static const KeyNeed gateways{[](const ValueContext& value) {
+                                      return value.point.Find("platform.gateways.count") &&
+                                             value.point.GetCount("platform.gateways.count") > 0;
+                                  },
+                                  UnlessImplied("no effect without platform.gateways.count")};
+    static const KeyNeed timeToVary{[](const ValueContext& value) {
+                                        return GetField(value.entry, "computeTime").text != "0s" ||
+                                               GetField(value.entry, "actTime").text != "0s";
+                                    },
+                                    {"no effect without computeTime or actTime"}};
     // clang-format off
     section.keys = {
         Own("platform.duration", Form::TIME, "600s",

@@ -14,7 +14,6 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/value-takers.h"
 
-#include <algorithm>
 #include <cmath>
 #include <map>
 #include <utility>
@@ -68,16 +67,20 @@ struct DeclaredFactor
     std::vector<const KeyNeed*> needs;
 };
 
+/// @return what is true of the groups that have load; no roles if none has.
 FactorNodes
-SumUpNodes(const ValueTakers::Nodes& groups)
+SumUpNodes(const ValueTakers::Nodes& groups, const ScenarioUse& use)
 {
     FactorNodes nodes;
     for (const auto* group : groups)
     {
-        nodes.roles.insert(group->set->role);
-        nodes.maySleep |= BoardMaySleep(*group);
-        nodes.hasSleepingRadio |= HasSleepingRadio(*group);
-        nodes.hasNat |= group->nat.has_value();
+        if (!use.Get(*group).onlySetsUp)
+        {
+            nodes.roles.insert(group->set->role);
+            nodes.maySleep |= BoardMaySleep(*group);
+            nodes.hasSleepingRadio |= HasSleepingRadio(*group);
+            nodes.hasNat |= group->nat.has_value();
+        }
     }
     return nodes;
 }
@@ -324,16 +327,17 @@ class ParameterList
              const ValuePlace& place)
     {
         auto takers = m_takers.Find(place, declared.needs).nodes;
-        const auto hasNoLoad = [this](const NodeDescription* group) {
-            return m_takers.GetUse().Get(*group).onlySetsUp;
-        };
-        takers.erase(std::remove_if(takers.begin(), takers.end(), hasNoLoad), takers.end());
-        if (takers.empty())
+        if (takers != m_latestTakers) // thousands of entries may have the same
+        {
+            m_latestNodes = SumUpNodes(takers, m_takers.GetUse());
+            m_latestTakers = std::move(takers);
+        }
+        const auto& nodes = m_latestNodes;
+        if (nodes.roles.empty())
         {
             return;
         }
         const auto& factor = declared.factor;
-        const auto nodes = SumUpNodes(takers);
         const FactorContext context{m_scenario, *place.map, nodes, row.source != "built-in"};
         const auto use = factor.rule ? factor.rule(context) : FactorUse::ALWAYS;
         if (use == FactorUse::NONE || !SetParameterValue(text, row))
@@ -358,6 +362,8 @@ class ParameterList
 
     const ScenarioValue m_scenario;
     const ValueTakers m_takers;
+    ValueTakers::Nodes m_latestTakers;
+    FactorNodes m_latestNodes; //!< their summary
     std::map<std::pair<std::string_view, std::string>, ProfileFile>
         m_profiles; //!< by kind and name
     std::vector<ParameterRow> m_rows;

@@ -214,7 +214,8 @@ struct EffectCheck
                 ineffective.Warn(swept->location, "sweep." + map.GetName(field), reason);
             }
             else if (value->IsScalar() ? scenario.IsChosen(map, field)
-                                       : !written->items.empty() || !written->entries.empty())
+                                       : !written->items.empty() || !written->entries.empty() ||
+                                             !written->text.empty())
             {
                 map.Warn(field, reason);
             }

@@ -6,6 +6,7 @@
 
 #include "ns3/factor-rules.h"
 #include "ns3/key-needs.h"
+#include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 #include "ns3/wifi-rows.h"
@@ -14,6 +15,36 @@ namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// @return whether the layout of a cell places one of these stations, or a background station.
+bool
+HasUnplacedStation(const ValueContext& value, const NodeDescription& stations)
+{
+    std::vector<std::string> globs;
+    for (const auto& position : value.point.GetEntries("wifi." + value.label + ".positions"))
+    {
+        const auto own = position.GetTexts("nodes");
+        globs.insert(globs.end(), own.begin(), own.end());
+    }
+    const NodeSelection placed(globs);
+    const auto& names = stations.set->names;
+    for (const auto& [first, last, step] : stations.numbers)
+    {
+        for (uint64_t number = first; number <= last; number += step)
+        {
+            if (!placed.Matches(names.Get(number - names.first)))
+            {
+                return true;
+            }
+        }
+    }
+    return !IsAmong(GetField(value.entry, "background.stations").text, {"", "0"});
+}
+
+} // namespace
 
 SectionDescription
 DescribeWifi()
@@ -25,6 +56,8 @@ DescribeWifi()
         [](const ValueContext& value) { return value.point.Find("wifi")->entries.size() > 1; },
         {"no effect, because there is no other cell to share a channel with",
          "for other traffic on the channel, set wifi.NAME.background.stations"}};
+    static const KeyNeed unplaced{HasUnplacedStation,
+                                  {"no effect, because positions places every station"}};
     // clang-format off
     section.keys = {
         Structure("wifi", Shape::NAMED, "a map of cells by name",
@@ -57,11 +90,11 @@ DescribeWifi()
         Own("wifi.*.y", Form::NUMBER, "0", "The y coordinate of the access point [m]."),
         Own("wifi.*.radius", Form::NUMBER, "10",
             "Maximum distance from the access point of the stations that have no entry in "
-            "wifi.*.positions [m].").AsSetting("radius of the cell").AsLoad(),
+            "wifi.*.positions [m].").AsSetting("radius of the cell").AsLoad().Needs(unplaced),
         Own("wifi.*.layout", Form::CHOICE, "disc",
             "How the stations that have no entry in wifi.*.positions are placed around the access "
             "point: evenly over a disc, or on a ring. wifi.*.radius sets the radius of the disc or "
-            "ring.").WithChoices({"disc", "ring"}),
+            "ring.").WithChoices({"disc", "ring"}).Needs(unplaced),
         Structure("wifi.*.positions", Shape::LIST,
             "a list of positions such as [{ nodes: publisher1, x: 30, y: -5 }]",
             "Positions of selected stations. Later entries override earlier ones.").Optional(),

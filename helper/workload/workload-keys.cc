@@ -10,8 +10,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
-#include <algorithm>
-
 namespace ns3
 {
 namespace iotledger
@@ -29,18 +27,19 @@ DescribeWorkload()
     const FactorRule ifReported = [](const FactorContext& round) {
         return UseIf(round.GetText("report") != "false");
     };
-    static const KeyNeed rounds{[](const ValueContext& value) { return value.use.hasRounds; },
-                                UnlessImplied("no effect without workload.rounds")};
+    static const KeyNeed rounds{
+        [](const ValueContext& value) { return value.use.hasRounds; },
+        UnlessImplied("no effect without workload.rounds",
+                      "the section workload still adds its clients to the network")};
     static const KeyNeed gatewaySdk{
         [](const ValueContext& value) {
             return value.point.GetText("workload.sdk") == "fabric-gateway";
         },
         UnlessImplied("no effect without workload.sdk: fabric-gateway")};
-    static const KeyNeed retries{
-        [](const ValueContext& value) {
-            return value.point.GetCount("workload.conflictRetries") > 0;
-        },
-        {"no effect without workload.conflictRetries"}};
+    static const KeyNeed retries{[](const ValueContext& value) {
+                                     return value.point.GetCount("workload.conflictRetries") > 0;
+                                 },
+                                 {"no effect without workload.conflictRetries"}};
     static const KeyNeed chosenEndorsers{
         [](const ValueContext& value) {
             return value.point.GetText("workload.sdk") != "fabric-network" ||
@@ -48,16 +47,20 @@ DescribeWorkload()
         },
         UnlessImplied("no effect on a query of the SDK fabric-network",
                       "workload.queryStrategy chooses its peer")};
-    // The map is a collection of definitions, of which a scenario may invoke only some.
+    // The map has definitions to choose from, so that an entry which nothing invokes is no mistake.
     static const KeyNeed caller{
         [](const ValueContext& value) {
-            const auto isCalled = [&value](const ScenarioEntry& operation) {
-                return value.use.calledNames.count(operation.key) > 0;
-            };
-            const auto& operations = value.point.FindWritten("workload.operations")->entries;
-            return std::any_of(operations.begin(), operations.end(), isCalled);
+            bool hasCaller = value.use.hasRounds;
+            for (const char* list : {"traffic.subscribers", "platform.gateways.topics"})
+            {
+                for (const auto& entry : value.point.GetEntries(list))
+                {
+                    hasCaller = hasCaller || entry.Find("operation");
+                }
+            }
+            return hasCaller;
         },
-        UnlessImplied("no effect, because nothing invokes any of these operations",
+        UnlessImplied("no effect, because nothing invokes an operation",
                       "name one in the key 'operation' of a round")};
     // clang-format off
     section.keys = {

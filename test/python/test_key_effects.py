@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """No key of the schema is ignored in silence, and no value that matters is called unused."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from key_effects import scenarios
 from key_effects.trials import Bench, Effect, list_changes, resolve
 

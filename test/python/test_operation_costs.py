@@ -23,8 +23,20 @@ ROOT = Path(__file__).resolve().parents[2]
 SERVER = HostCosts(PROFILES / "x86-server.yaml")
 GIVEN = {
     "crypto": {"operations": {"pairing": "6ms"}},
-    "hosts": {"publisher": {"operations": {"puf": "0.12ms", "sha-256(1KB)": "2ms"}}},
-    "traffic": {"duration": "1s", "publishers": {"count": 1}},
+    "hosts": {"sensor": {"operations": {"puf": "0.12ms", "sha-256(1KB)": "2ms"}}},
+    "authentication": {
+        "parties": {"sensor": 1, "server": 1},
+        "schemes": {
+            "ours": [
+                {
+                    "from": "sensor",
+                    "compute": {"pairing": 1, "puf": 1, "sha-256(1KB)": 1},
+                    "to": "server",
+                    "size": "64B",
+                }
+            ]
+        },
+    },
 }
 
 
@@ -105,21 +117,21 @@ def test_given_costs_are_parameters_that_sensitivity_varies(tmp_path):
     made = variants.make(scenario, [one for one in ranges if ".op" in one.factor.name], tmp_path)
 
     assert "plug-in" not in "".join(scenario.warnings)
-    row = rows.loc["hosts.publisher.operations.puf"]
+    row = rows.loc["hosts.sensor.operations.puf"]
     assert row["value"] == pytest.approx(0.00012)
-    assert list(row[["unit", "kind", "roles"]]) == ["s", "cost", "publisher"]
+    assert list(row[["unit", "kind", "roles"]]) == ["s", "cost", "sensor"]
     assert [(one.factor.name, one.scenario.core.get(one.factor.name)) for one in made] == [
         ("crypto.operations.pairing", "3ms"),
         ("crypto.operations.pairing", "12ms"),
-        ("hosts.publisher.operations.puf", "60us"),
-        ("hosts.publisher.operations.puf", "240us"),
-        ("hosts.publisher.operations.sha-256(1KB)", "1ms"),
-        ("hosts.publisher.operations.sha-256(1KB)", "4ms"),
+        ("hosts.sensor.operations.puf", "60us"),
+        ("hosts.sensor.operations.puf", "240us"),
+        ("hosts.sensor.operations.sha-256(1KB)", "1ms"),
+        ("hosts.sensor.operations.sha-256(1KB)", "4ms"),
     ]
 
 
 def test_one_cost_can_be_swept_and_explained(capfd):
-    key = "hosts.publisher.operations.puf"
+    key = "hosts.sensor.operations.puf"
     scenario = il.Scenario.of({**GIVEN, "sweep": {key: ["1ms", "2ms"]}})
 
     assert scenario.at_point({key: "2ms"}).core.get(key) == "2ms"
@@ -127,7 +139,7 @@ def test_one_cost_can_be_swept_and_explained(capfd):
     assert capfd.readouterr().out.startswith("hosts.*.operations (key)")
 
 
-@pytest.mark.parametrize("key", ["hosts.publisher.operations.puf", "crypto.operations.puf"])
+@pytest.mark.parametrize("key", ["hosts.sensor.operations.puf", "crypto.operations.puf"])
 @pytest.mark.parametrize("value", ["fast", "-1ms", "2h", "[1ms]", "5B"])
 def test_a_bad_cost_is_one_line(key, value, tmp_path, capfd):
     (tmp_path / "plant.yaml").write_text(yaml.safe_dump(GIVEN))

@@ -241,9 +241,9 @@ def test_servers_with_a_radio_are_named_with_the_line_that_gives_them_a_wire(
         warning,
     ).groups()
     assert sorted(name.split()[0] for name in names.split(", ")) == servers
-    assert not warnings_of(
-        scenario, network={"link": link, "links": [*links, yaml.safe_load(cure)]}
-    )
+    left = warnings_of(scenario, network={"link": link, "links": [*links, yaml.safe_load(cure)]})
+    assert len(left) == (1 if links else 0)  # the cure replaces the entry of peer2
+    assert all("later entries override it" in line for line in left)
 
 
 def test_a_sweep_is_warned_of_a_radio_at_one_of_its_points():

@@ -5,9 +5,10 @@
 
 from pathlib import Path
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 from iotledger._store import description
 from key_effects import scenarios
 
@@ -16,7 +17,8 @@ TRAFFIC = "traffic: { duration: 2s, publishers: { count: 2, interval: 1s } }\n"
 OWN_QOS = "traffic: { duration: 2s, publishers: { qos: 1 }, subscribers: { qos: 1 } }\n"
 LEDGER = """\
 workload:
-  rounds: [{ label: a, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate, opts: { tps: 9 } } }]
+  rounds:
+    - { label: a, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate } }
 """
 FABRIC = "fabric: { organizations: 3 }\n" + LEDGER
 SCHEME = """\
@@ -35,61 +37,120 @@ def warnings_of(text):
 
 
 # The first line has the value.
-# fmt: off
 UNUSED = [
     ("network: { trunk: { delay: 9ms } }\n" + FABRIC, "network.trunk.delay", "type: sites"),
     ("sweep: { trunk.delay: [1ms, 9ms] }\n" + FABRIC, "sweep.network.trunk.delay", "type: sites"),
+    ("network: { topology: { delays: 9ms } }\n" + FABRIC, "network.topology.delays", "type: sites"),
+    (
+        "network: { topology: { type: sites, delays: 9ms, sites: [{ name: a, nodes: '*' }, "
+        "{ name: b, nodes: broker }] } }\n" + TRAFFIC,
+        "network.topology.delays",
+        "the first site that lists it",
+    ),
+    ("network: { tls: { mutual: true } }\n" + SCHEME, "network.tls.mutual", "scheme: tls"),
+    (
+        "wifi: { a: { nodes: publisher*, enabled: false, rtsCts: true } }\n" + TRAFFIC,
+        "wifi.a.rtsCts",
+        "enabled",
+    ),
+    (
+        "wifi: { a: { nodes: publisher*, radius: 5, positions: [{ nodes: publisher*, x: 1 }] } }\n"
+        + TRAFFIC,
+        "wifi.a.radius",
+        "places every station",
+    ),
+    (
+        "mqtt: { bridgedBrokers: 1, bridge: { threshold: 3 } }\n" + TRAFFIC,
+        "mqtt.bridge.threshold",
+        "lazy",
+    ),
+    (
+        "mqtt: { persistence: true, autosaveChanges: 5, autosaveInterval: 9s }\n" + TRAFFIC,
+        "mqtt.autosaveInterval",
+        "mqtt.autosaveChanges",
+    ),
+    (
+        "sweep: { hosts.user.profile: [esp32, x86-server] }\n"
+        "crypto: { operations: { modexp: 1ms, ec-p256-multiply: 1ms } }\n" + SCHEME,
+        "sweep.hosts.user.profile",
+        "hosts.NAME.speed",
+    ),
     ("mqtt: { qos: 2 }\n" + OWN_QOS, "mqtt.qos", "the qos of the groups"),
     ("sweep: { mqtt.qos: [0, 1, 2] }\n" + OWN_QOS, "sweep.mqtt.qos", "the qos of the groups"),
     ("sweep: { mqtt.qos: [0, 1, 2] }\nmqtt: {}\n" + SCHEME, "sweep.mqtt.qos", "transport: mqtt"),
     ("mqtt: { packetCost: 2ms }\n" + SCHEME, "mqtt.packetCost", "transport: mqtt"),
     ("mqtt: { maxQueuedMessages: 5 }\n" + SCHEME, "mqtt.maxQueuedMessages", "transport: mqtt"),
-    ("hosts: { broker: { speed: 2 } }\nmqtt: {}\n" + SCHEME, "hosts.broker.speed", "transport: mqtt"),
-    ("network: { tcp: { minRto: 1s } }\n" + SCHEME, "network.tcp.minRto", "authentication.transport"),
+    (
+        "hosts: { broker: { speed: 2 } }\nmqtt: {}\n" + SCHEME,
+        "hosts.broker.speed",
+        "transport: mqtt",
+    ),
+    (
+        "network: { tcp: { minRto: 1s } }\n" + SCHEME,
+        "network.tcp.minRto",
+        "authentication.transport",
+    ),
     (
         "network: { link: { delay: 9ms }, links: [{ nodes: publisher*, delay: 2ms }] }\n" + TRAFFIC,
-        "network.link.delay", "network.links overrides it",
+        "network.link.delay",
+        "network.links overrides it",
     ),
     (
-        "network: { links: [{ nodes: publisher1, loss: 1% }, { nodes: '*', profile: none }] }\n" + TRAFFIC,
-        "network.links[].loss", "later entries override it",
+        "network: { links: [{ nodes: publisher1, loss: 1% }, { nodes: '*', profile: none }] }\n"
+        + TRAFFIC,
+        "network.links[].loss",
+        "later entries override it",
     ),
     (
-        "network: { fidelity: message, links: [{ nodes: publisher*, fidelity: packet }] }\n" + TRAFFIC,
-        "network.links[].fidelity", "such as the broker",
+        "network: { fidelity: message, links: [{ nodes: publisher*, fidelity: packet }] }\n"
+        + TRAFFIC,
+        "network.links[].fidelity",
+        "such as the broker",
     ),
     (
-        "crypto: { profile: esp32 }\nhosts: { user: { profile: x86-server }, server: { profile: x86-server } }\n" + SCHEME,
-        "crypto.profile", "hosts.NAME.profile",
+        "crypto: { profile: esp32 }\n"
+        "hosts: { user: { profile: x86-server }, server: { profile: x86-server } }\n" + SCHEME,
+        "crypto.profile",
+        "hosts.NAME.profile",
     ),
     (
         "hosts: { broker: { cores: 2 }, edge: { nodes: broker } }\n" + TRAFFIC,
-        "hosts.broker.cores", "other entries of hosts",
+        "hosts.broker.cores",
+        "other entries of hosts",
     ),
-    ("hosts: { publisher: { wakeTime: 1s } }\n" + TRAFFIC, "hosts.publisher.wakeTime", "sleep: true"),
+    (
+        "hosts: { publisher: { wakeTime: 1s } }\n" + TRAFFIC,
+        "hosts.publisher.wakeTime",
+        "sleep: true",
+    ),
     ("fabric: { indexes: [owner] }\n" + LEDGER, "fabric.indexes", "stateDatabase: CouchDB"),
     (
         "authentication.parties.spare: 3\n" + SCHEME,
-        "authentication.parties.spare", "no step names this party",
+        "authentication.parties.spare",
+        "no step names this party",
     ),
     (
         "crypto: { operations: { ec-p256-mult: 17ms } }\n" + SCHEME,
-        "crypto.operations.ec-p256-mult", "did you mean 'ec-p256-multiply'?",
+        "crypto.operations.ec-p256-mult",
+        "did you mean 'ec-p256-multiply'?",
     ),
     (
         "hosts: { server: { operations: { modexp: 17ms } } }\n" + SCHEME,
-        "hosts.server.operations.modexp", "the host of the nodes that compute it",
+        "hosts.server.operations.modexp",
+        "the host of the nodes that compute it",
     ),
     (
-        "crypto: { operations: { modexp: 1ms } }\nhosts: { user: { operations: { modexp(2048): 2ms } } }\n" + SCHEME,
-        "crypto.operations.modexp", "another entry overrides it",
+        "crypto: { operations: { modexp: 1ms } }\n"
+        "hosts: { user: { operations: { modexp(2048): 2ms } } }\n" + SCHEME,
+        "crypto.operations.modexp",
+        "another entry overrides it",
     ),
     (
         "crypto: { operations: { sha-256: 1ms } }\nkeyVerification: { devices: 3 }\n",
-        "crypto.operations.sha-256", "from the host's profile",
+        "crypto.operations.sha-256",
+        "from the host's profile",
     ),
 ]
-# fmt: on
 
 
 @pytest.mark.parametrize("text, key, remedy", UNUSED)
@@ -107,10 +168,13 @@ def test_a_value_that_no_node_takes_is_warned_of_with_its_line_and_a_remedy(text
         "network: { trunk: { delay: 9ms } }\nsweep: { fanOut: [2, 48] }\n" + FABRIC,
         "mqtt: { qos: 1 }\nsweep: { authentication.transport: [udp, mqtt] }\n" + SCHEME,
         "network: { tls: { mutual: true } }\nsweep: { scheme: [ours, tls] }\n" + SCHEME,
+        "sweep: { scheme: [ours, tls], network.tls.mutual: [false, true] }\n" + SCHEME,
+        "sweep: { hosts.user.profile: [esp32, x86-server] }\n" + SCHEME,
+        "mqtt: { qos: 1 }\ndevices: { meter: { program: 'plant:meter' } }\n",
         "crypto: { operations: { modexp(2048): 19ms } }\n" + SCHEME,
         "mqtt: { maxQueuedMessages: 5000, connectTimeout: 1h }\n" + TRAFFIC,  # not reached
-        "network: { fidelity: message, links: [{ nodes: [publisher1, broker], fidelity: packet }] }\n"
-        + TRAFFIC,
+        "network: { fidelity: message, links: [{ nodes: [publisher1, broker], "
+        "fidelity: packet }] }\n" + TRAFFIC,
     ],
 )
 def test_a_value_that_a_node_takes_at_some_point_gets_no_warning(text):

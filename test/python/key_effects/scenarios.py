@@ -6,8 +6,9 @@
 import copy
 import re
 
-import iotledger as il
 import yaml
+
+import iotledger as il
 
 
 async def meter(node):
@@ -48,11 +49,14 @@ fabric: { organizations: [{ name: Org1 }, { name: Org2 }], orderers: 1, BatchTim
 workload:
   clients: 2
   rounds:
-    - { label: a, operation: CreateAsset, txNumber: 4, rateControl: { type: fixed-rate, opts: { tps: 20 } } }
+    - label: a
+      operation: CreateAsset
+      txNumber: 4
+      rateControl: { type: fixed-rate, opts: { tps: 20 } }
 """
 QUERY = {"function": "Query", "arguments": ['{"selector": {"Color": "red"}}'], "readOnly": True}
 # A radio by itself changes the order of simultaneous events, and so the times of a ledger.
-IDLE_RADIO = {"sleepAfter": "1ms"}
+IDLE_RADIO = {"duty": 1}
 RADIO = {"sleepAfter": "100ms", "wakeTime": "20ms", "natTimeout": "90s"}
 PLATFORM = """
 network: { fidelity: message }
@@ -76,7 +80,10 @@ SCENARIOS = {
                 {"nodes": "publisher1", "delay": "3ms"},
                 {"nodes": "publisher*", "profile": "wifi"},
             ],
-            "hosts": {role: {"profile": "raspberry-pi-4"} for role in ("publisher", "subscriber", "broker")},
+            "hosts": {
+                role: {"profile": "raspberry-pi-4"}
+                for role in ("publisher", "subscriber", "broker")
+            },
             "traffic.publishers[0].qos": 1,
             "traffic.subscribers[0].qos": 1,
         },
@@ -97,7 +104,10 @@ SCENARIOS = {
             "network.fidelity": "message",
             "network.topology": {
                 "type": "sites",
-                "sites": [{"name": "a", "nodes": ["publisher*", "broker1", "broker2"]}, {"name": "b", "nodes": "*"}],
+                "sites": [
+                    {"name": "a", "nodes": ["publisher*", "broker1", "broker2"]},
+                    {"name": "b", "nodes": "*"},
+                ],
                 "delays": "20ms",
             },
             "mqtt": {
@@ -118,7 +128,13 @@ SCENARIOS = {
         {
             "mqtt": {"qos": 1, "persistence": True},
             "faults": [
-                {"type": "degrade", "node": "publisher1", "at": "1s", "duration": "1s", "delay": "1ms"},
+                {
+                    "type": "degrade",
+                    "node": "publisher1",
+                    "at": "1s",
+                    "duration": "1s",
+                    "delay": "1ms",
+                },
                 {"type": "crash", "node": "broker", "at": "2s", "until": "3s"},
                 {"type": "partition", "node": "publisher2", "at": "1s", "until": "1.6s"},
             ],
@@ -149,7 +165,13 @@ SCENARIOS = {
             },
             "hosts.publisher": {"power": {"idle": "2mA", "busy": "9mA", "voltage": "3V"}},
             "traffic.duration": "20s",
-            "traffic.publishers[0]": {"count": 2, "arrivals": "bursts", "interval": "1s", "burstLength": "3s", "pause": "4s"},
+            "traffic.publishers[0]": {
+                "count": 2,
+                "arrivals": "bursts",
+                "interval": "1s",
+                "burstLength": "3s",
+                "pause": "4s",
+            },
             "mqtt.qos": 1,
         },
     ),
@@ -170,19 +192,33 @@ SCENARIOS = {
     "attacks": (
         "network: { fidelity: message }\nkeyVerification: { devices: 4, rounds: 6 }",
         {
+            "keyVerification.scheduling": {
+                "delayProbability": 0.5,
+                "handlingDelay": "1ms",
+                "answerDelay": "1ms",
+            },
             "faults": [
                 {"type": "tamper-key", "device": 3, "target": 2},
                 {"type": "compromise", "broker": True, "target": 2},
                 {"type": "replay"},
                 {"type": "sybil", "devices": 2},
                 {"type": "flood", "until": "1s", "rate": 10},
-            ]
+            ],
         },
     ),
     "scheme over UDP": (SCHEME, {"mqtt": {}, "authentication.parties.spare": 1}),
-    "scheme over TCP": (SCHEME, {"network.fidelity": "message", "authentication.transport": "tcp", "mqtt": {}}),
-    "scheme over MQTT": (SCHEME, {"network.fidelity": "message", "authentication.transport": "mqtt"}),
-    "TLS as a scheme": (SCHEME, {"network.fidelity": "message", "authentication.scheme": "tls", "mqtt": {}}),
+    "scheme over TCP": (
+        SCHEME,
+        {"network.fidelity": "message", "authentication.transport": "tcp", "mqtt": {}},
+    ),
+    "scheme over MQTT": (
+        SCHEME,
+        {"network.fidelity": "message", "authentication.transport": "mqtt"},
+    ),
+    "TLS as a scheme": (
+        SCHEME,
+        {"network.fidelity": "message", "authentication.scheme": "tls", "mqtt": {}},
+    ),
     "device program": (
         "network: { fidelity: message }",
         {"devices": {"duration": "4s", "meter": {"program": meter, "count": 2}}},
@@ -228,7 +264,10 @@ SCENARIOS = {
         PLATFORM + TELEMETRY,
         {
             "network.link": IDLE_RADIO,
-            "platform.gateways": {"count": 1, "topics": [{"topic": "telemetry/publisher1", "service": "lock"}]},
+            "platform.gateways": {
+                "count": 1,
+                "topics": [{"topic": "telemetry/publisher1", "service": "lock"}],
+            },
             "traffic.publishers[0].payload": "100B",
         },
     ),
@@ -236,7 +275,10 @@ SCENARIOS = {
         PLATFORM,
         {
             "network.link": IDLE_RADIO,
-            "platform.providers": [{"services": ["lock"]}, {"services": ["video"], "storage": "streaming"}],
+            "platform.providers": [
+                {"services": ["lock"]},
+                {"services": ["video"], "storage": "streaming"},
+            ],
             "platform.applications": [
                 {"service": "lock", "interval": "1s", "data": "objects", "payload": "20KB"},
                 {"service": "lock", "interval": "1s", "data": "queue"},

@@ -11,8 +11,9 @@ import tempfile
 from dataclasses import dataclass
 from pathlib import Path
 
-import iotledger as il
 import yaml
+
+import iotledger as il
 from iotledger._base.points import parse_quantity
 from iotledger._runs.session import Session
 from iotledger._writing.key_examples import bounds_of, example_of
@@ -20,7 +21,17 @@ from iotledger._writing.key_examples import bounds_of, example_of
 # These tables repeat the scenario, so that they differ whether or not a value has an effect.
 DESCRIPTIONS = {"nodes", "network", "parameters", "profiles", "properties", "work", "faults"}
 # A key of one of these would add its section, and so make another scenario.
-SECTIONS = {"traffic", "keyVerification", "authentication", "devices", "fabric", "workload", "platform", "storage", "serve"}
+SECTIONS = {
+    "traffic",
+    "keyVerification",
+    "authentication",
+    "devices",
+    "fabric",
+    "workload",
+    "platform",
+    "storage",
+    "serve",
+}
 UNITS = {"time": ("ns", 1e9), "size": ("B", 1), "rate": ("bps", 1), "count": ("", 1)}
 FACTORS = (8, 1 / 8, 1000)  # by which a number is changed, until one changes a result
 UNUSED = ("unused-value", "unused-cost")  # the codes that say that no node takes a value
@@ -48,6 +59,8 @@ VALUES = {
     "endorsers": [["Org2MSP"]],
     "faults": [[{"type": "link-down", "node": "*", "at": "1s", "duration": "1s"}]],
     "explore.faults": [2],
+    "serve.fabric[].node": ["guest3"],
+    "workload.operations": [{"CreateAsset": {"function": "ReadAsset", "arguments": ["a"]}}],
     "maxQos": [0],
     "check": ["plant:judge"],
     "cutRule": ["plant:Rule"],
@@ -119,9 +132,13 @@ def find_places(pattern, resolved):
                 inner += [(f"{key}[{index}]", entry) for index, entry in enumerate(entries)]
             elif step == "*":
                 named = (value or {}).items()
-                inner += [(f"{key}.{name}", entry) for name, entry in named if isinstance(entry, dict)]
+                inner += [
+                    (f"{key}.{name}", entry) for name, entry in named if isinstance(entry, dict)
+                ]
             else:
-                inner.append((f"{key}.{step}", value.get(step) if isinstance(value, dict) else None))
+                inner.append(
+                    (f"{key}.{step}", value.get(step) if isinstance(value, dict) else None)
+                )
         places = inner
     return [(key.removeprefix("."), value) for key, value in places]
 

@@ -89,6 +89,7 @@ ValueTakers::ValueTakers(const ScenarioPoint& point, const NetworkDescription& n
     for (const auto& group : network.GetGroups())
     {
         m_all.push_back(&group);
+        m_hasIdleNodes = m_hasIdleNodes || m_use.Get(group).idle;
         m_selected["hosts." + group.host->name].push_back(&group);
         m_selected["wifi." + group.link.cell].push_back(&group);
         m_selected[group.set->hasTrunk ? "network.trunk" : "network.link"].push_back(&group);
@@ -133,22 +134,21 @@ ValueTakers::Find(const ValuePlace& place, const std::vector<const KeyNeed*>& ne
 {
     auto [nodes, disuse] = FindOffered(place);
     const NodeDescription* first = nodes.empty() ? nullptr : nodes.front();
-    if (KeepTakers(nodes, [this](const NodeDescription& group) { return !m_use.Get(group).idle; }))
+    const auto isBusy = [this](const NodeDescription& group) { return !m_use.Get(group).idle; };
+    if (m_hasIdleNodes && KeepTakers(nodes, isBusy))
     {
         disuse = m_use.Get(*first).idle;
     }
-    const ValueContext value{m_point,
-                             m_network,
-                             m_use,
-                             *place.map,
-                             place.label,
-                             place.field,
-                             place.name};
+    const ValueContext
+        value{m_point, m_network, m_use, *place.map, place.label, place.field, place.name};
     for (const auto* need : needs)
     {
-        const bool isMet = need->isMet && need->isMet(value);
+        if (need->isMet && need->isMet(value))
+        {
+            continue;
+        }
         const auto takes = [&](const NodeDescription& group) {
-            return isMet || (need->isMetBy && need->isMetBy(value, group));
+            return need->isMetBy && need->isMetBy(value, group);
         };
         if (KeepTakers(nodes, takes))
         {
@@ -167,8 +167,12 @@ ValueTakers::FindOffered(const ValuePlace& place) const
     {
         return FindOnLink(place);
     }
-    if (place.section == "wifi.*") // without stations, it is disabled or has a warning
+    if (place.section == "wifi.*") // an enabled cell without stations has a warning
     {
+        if (place.field != "enabled" && place.map->Find("enabled")->text == "false")
+        {
+            return {{}, UnlessImplied("no effect with enabled: false")};
+        }
         return {GetNodes("wifi." + place.label)};
     }
     if (place.section != "hosts.*")
@@ -200,6 +204,12 @@ ValueTakers::FindOnLink(const ValuePlace& place) const
     const bool isGeneral = place.label.empty();
     const auto entry = isGeneral ? place.section : "network.links[" + place.label + "]";
     auto nodes = GetNodes(entry);
+    if (nodes.empty() && isTrunk && m_point.GetText("network.topology.type") == "sites")
+    {
+        return {{},
+                DisuseReason{"no effect, because all nodes are at one site",
+                             "a node belongs to the first site that lists it"}};
+    }
     if (nodes.empty() && isTrunk)
     {
         return {{},

@@ -31,7 +31,8 @@ struct ValuePlace
     std::string name{};       //!< within a key that is a FREE map
 };
 
-/// @return the pattern of a key's entries, such as hosts.*, or else its map; and the rest. Internal.
+/// @return the pattern of a key's entries, such as hosts.*, or else its map; and the rest.
+/// Internal.
 std::pair<std::string, std::string> SplitKeyName(const ScenarioKey& key);
 
 /// @return the entry of `network.links`, or `network.link` or `network.trunk`, that gives some
@@ -85,6 +86,7 @@ class ValueTakers
     const NetworkDescription& m_network;
     ScenarioUse m_use;
     Nodes m_all;
+    bool m_hasIdleNodes{false};
     std::map<std::string, Nodes> m_selected; //!< by entry, such as hosts.peer or network.links[2]
 };
 
