@@ -137,9 +137,10 @@ CheckServedNodes(const ScenarioPoint& point, OmissionList& omissions)
 void
 CheckStartUp(const ScenarioPoint& point, OmissionList& omissions)
 {
-    // The median of 13 restarts of Fabric 3.1.4's orderer on two cores, which took 0.11 to 8.1 s.
-    // It is more than a fifth of an outage that is shorter than five times as long.
-    const Time startUp = MilliSeconds(1800);
+    // Measured: a restarted orderer of Fabric 3.1.4 with a small ledger served after 0.11, 0.13 and
+    // 0.18 s, as a native process on an otherwise idle machine with two cores. No peer was timed.
+    // The mean is more than a fifth of an outage that is shorter than five times as long.
+    const Time startUp = MilliSeconds(140);
     for (const char* role : {"peer", "orderer", "leader"})
     {
         for (const auto& outage : FindOutages(point, role))
@@ -147,8 +148,8 @@ CheckStartUp(const ScenarioPoint& point, OmissionList& omissions)
             if (outage.IsCrash() && outage.end - outage.fault->at < 5 * startUp)
             {
                 outage.Report(omissions,
-                              "the start-up time of a peer or an orderer, up to several seconds. "
-                              "This short outage ends too early unless its duration includes it");
+                              "the start-up time of a peer or an orderer. This short outage "
+                              "ends too early unless its duration includes it");
             }
         }
     }
