@@ -6,6 +6,7 @@
 
 #include "omissions.h"
 
+#include "ns3/broker-omissions.h"
 #include "ns3/energy-figures.h"
 #include "ns3/link-omissions.h"
 #include "ns3/network-description.h"
@@ -56,8 +57,6 @@ HasPrefix(const std::string& text, std::string_view prefix)
 void
 CheckMqtt(const ScenarioPoint& point, const OfferedLoad& load, OmissionList& omissions)
 {
-    // In mosquitto's issue 1390, such a message took 170 ms through WebSocket, and 32 ms without.
-    constexpr uint64_t LARGE_FRAME = 1'000'000; // [B]
     if (!point.GetFlag("mqtt.noDelay") && point.FindText("network.tcp.quickAck") != "true")
     {
         omissions.Add(point,
@@ -65,9 +64,15 @@ CheckMqtt(const ScenarioPoint& point, const OfferedLoad& load, OmissionList& omi
                       "Linux's quick acknowledgements, without network.tcp.quickAck. Small "
                       "messages take up to 40 ms too long");
     }
-    if (point.GetFlag("mqtt.webSocket") && load.GetLargestMessage() >= LARGE_FRAME)
+    // Whether the payloads of other sections pass the broker, only a run tells.
+    const auto getsLargeMessages = [](const auto& nodes) {
+        return HasPrefix(nodes.first, "traffic.subscribers") &&
+               nodes.second.largestMessage > WEBSOCKET_CHUNK;
+    };
+    if (point.GetFlag("mqtt.webSocket") &&
+        std::any_of(load.nodes.begin(), load.nodes.end(), getsLargeMessages))
     {
-        omissions.Add(point, "mqtt.webSocket", OmissionList::WEBSOCKET_CPU);
+        omissions.Add(point, "mqtt.webSocket", WEBSOCKET_STALLS);
     }
     if (point.GetText("mqtt.mosquitto") == "2.0.16" &&
         point.GetCount("mqtt.maxQueuedMessages") == 0)

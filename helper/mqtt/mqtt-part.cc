@@ -302,10 +302,6 @@ MqttPart::Finish()
         if (broker.program)
         {
             const Host& host = *broker.environment.machine.host;
-            CheckSavesOnChanges(m_network.scenario,
-                                *broker.program,
-                                m_profile->GetConnectionMemory(),
-                                *m_network.omissions);
             CheckWebSocketLoad(m_network.scenario, host, *m_network.omissions);
         }
     }
@@ -482,7 +478,7 @@ MqttPart::Watch(std::size_t number)
         m_events.back()->Watch(broker.backlog);
     }
     m_network.connections.Watch(broker.program, environment.name);
-    WatchBrokerOmissions(*broker.program, m_profile->GetConnectionMemory(), *m_network.omissions);
+    WatchBrokerOmissions(m_network.scenario, *broker.program, *m_profile, *m_network.omissions);
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,
                                                "broker",

@@ -11,6 +11,7 @@
 #include "ns3/broker-cost-description.h"
 #include "ns3/key-topic.h"
 #include "ns3/mqtt-string.h"
+#include "ns3/mqtt-topic-levels.h"
 #include "ns3/mqtt-topic-tree.h"
 #include "ns3/node-plan.h"
 #include "ns3/offered-load.h"
@@ -25,6 +26,8 @@
 #include "ns3/work-rhythm.h"
 
 #include <algorithm>
+#include <functional>
+#include <map>
 #include <utility>
 
 namespace ns3
@@ -424,6 +427,8 @@ class TrafficSection : public Section
     void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
     {
         const auto& traffic = point.Get<TrafficSettings>();
+        std::multimap<uint64_t, std::string, std::greater<>> topics; // of each group's first node
+        uint32_t first = 1;
         for (std::size_t place = 0; place < traffic.publishers.size(); ++place)
         {
             const auto& group = traffic.publishers[place];
@@ -433,10 +438,23 @@ class TrafficSection : public Section
             own.byteRate = rate * static_cast<double>(payload) / std::max(group.count, 1U);
             own.largestMessage = payload;
             own.isAddressed = false;
+            if (group.count > 0)
+            {
+                topics.emplace(payload, group.GetTopic(group.GetNodeName(first)));
+            }
+            first += group.count;
         }
         for (std::size_t place = 0; place < traffic.subscribers.size(); ++place)
         {
-            load.nodes[NameListEntry(SUBSCRIBERS, place)].isAddressed = true;
+            const auto& filters = traffic.subscribers[place].topics;
+            const auto largest = std::find_if(topics.begin(), topics.end(), [&](const auto& topic) {
+                return std::any_of(filters.begin(), filters.end(), [&](const std::string& filter) {
+                    return MqttTopicMatches(filter, topic.second);
+                });
+            });
+            auto& own = load.nodes[NameListEntry(SUBSCRIBERS, place)];
+            own.largestMessage = largest == topics.end() ? 0 : largest->first;
+            own.isAddressed = true;
         }
     }
 

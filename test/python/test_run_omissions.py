@@ -190,6 +190,56 @@ def test_saving_at_every_change_is_warned(changes, count):
     assert len(found) == count and all("mqtt.autosaveChanges" in line for line in found)
 
 
+def backlog(payload, mqtt, away="subscriber1", subscribers=1, duration="12s", **outage):
+    """Two messages per second wait for subscribers whose links are down."""
+    publishers = {"payload": payload, "interval": "500ms"}
+    return {
+        **MESSAGE,
+        "mqtt": {"qos": 1, "persistence": True, "maxQueuedMessages": 0, **mqtt},
+        "traffic": {
+            "duration": duration,
+            "publishers": publishers,
+            "subscribers": {"count": subscribers},
+        },
+        "faults": [{"type": "link-down", "node": away, "at": "0.1s", **outage}],
+    }
+
+
+@pytest.mark.parametrize("changes, payload, count", [(1, "200KB", 1), (20, "200KB", 0), (1, 50, 0)])
+def test_the_size_and_the_frequency_of_saves_count_together(changes, payload, count):
+    found = warned_only_by_the_run(backlog(payload, {"autosaveChanges": changes}))
+    assert len(found) == count and all("time to save" in line for line in found)
+
+
+def test_a_large_database_is_warned_although_it_is_empty_at_the_end():
+    settings = backlog("1MB", {"autosaveChanges": 10}, duration="10min", until="20s")
+    (line,) = warned_only_by_the_run(settings)
+    assert "mqtt.autosaveChanges: not simulated: the time to save" in line
+
+
+@pytest.mark.parametrize("payload, subscribers, count", [("100KB", 10, 0), ("1MB", 1, 1)])
+def test_a_payload_is_saved_once_for_all_subscribers(payload, subscribers, count):
+    settings = backlog(payload, {"autosaveInterval": "10s"}, "subscriber*", subscribers)
+    assert len(warned_only_by_the_run(settings)) == count
+
+
+def test_messages_of_qos_0_cause_no_saves():
+    mqtt = {"qos": 0, "persistence": True, "autosaveChanges": 1}
+    traffic = {"duration": "1s", "publishers": {"interval": "1ms"}}
+    assert warned_only_by_the_run({**MESSAGE, "mqtt": mqtt, "traffic": traffic}) == []
+
+
+@pytest.mark.parametrize("size, count", [(5000, 1), (4000, 0)])
+def test_a_large_message_to_a_program_over_websocket_is_warned(size, count):
+    async def listener(node):
+        await node.subscribe("data")
+        await node.sleep("1h")
+
+    devices = {**sensors(1, size)["devices"], "listener": {"program": listener}}
+    found = warned_only_by_the_run({**MESSAGE, "mqtt.webSocket": True, "devices": devices})
+    assert len(found) == count and all("WebSocket subscriber" in line for line in found)
+
+
 @pytest.mark.parametrize("is_on, cost, count", [(True, 8, 1), (True, 1, 0), (False, 8, 0)])
 def test_websocket_is_warned_of_only_on_a_busy_broker(is_on, cost, count):
     # At 100 messages per second, each millisecond of a message is a tenth of the broker's thread.
