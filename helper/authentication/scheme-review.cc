@@ -53,15 +53,19 @@ ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
     const AuthenticationScheme scheme = settings.GetChosen();
     for (const auto& party : scheme.GetParties())
     {
-        // Fewer nodes than devices are servers that share the load.
-        if (settings.parties.at(party) > settings.parties.at(settings.device))
+        // Fewer nodes than devices are servers that share the load. Others may be a pool or a
+        // group.
+        const auto count = settings.parties.at(party);
+        if (party != settings.device && count > 1 && count >= settings.parties.at(settings.device))
         {
             const auto key = "authentication.parties." + party;
             warnings.push_back(OmissionList::MakeWarning(
                 point.GetLocation(key),
                 key,
-                "group protocols. Each authentication reaches only one node of " + party +
-                    ", so more of them do not make it slower; write a group as a device program"));
+                "a step to several nodes at once. Each authentication reaches only one node of " +
+                    party +
+                    ", as in a pool of servers. If all of them should take part, as in a group "
+                    "protocol, write a device program"));
         }
     }
     const std::string key = "authentication.timeout";

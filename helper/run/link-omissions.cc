@@ -130,13 +130,22 @@ void
 LinkOmissions::Check(const OfferedLoad& load)
 {
     const auto messageLevel = FindMessageLevel();
-    const uint64_t largest = load.GetLargestMessage();
+    std::map<const NodeDescription*, uint64_t>
+        relayed; // [B] by broker, its clients' largest message
+    for (const auto& nodes : m_network.GetGroups())
+    {
+        if (nodes.broker)
+        {
+            auto& largest = relayed[m_network.Find(NameBroker(*nodes.broker))];
+            largest = std::max(largest, load.Get(nodes.set->key).largestMessage);
+        }
+    }
     for (const auto& nodes : m_network.GetGroups())
     {
         const NodeLoad own = load.Get(nodes.set->key);
         if (own.usesTcp && messageLevel.count(&nodes) > 0)
         {
-            CheckLargeMessage(nodes, largest);
+            CheckLargeMessage(nodes, std::max(own.largestMessage, relayed[&nodes]));
             if (nodes.link.radio && nodes.link.radio->HasDutyCycle())
             {
                 Report(nodes, "duty", ACKNOWLEDGEMENTS);
@@ -251,15 +260,17 @@ LinkOmissions::FindMessageLevel() const
 void
 LinkOmissions::CheckSharedChannels(const OfferedLoad& load)
 {
-    std::map<std::string, std::pair<uint64_t, double>> channels; // by profile: nodes, utilization
+    // By site and profile: the number of nodes, and the utilization.
+    std::map<std::pair<std::string, std::string>, std::pair<uint64_t, double>> channels;
     for (const auto& nodes : m_network.GetGroups())
     {
         const double bitRate = 8 * load.Get(nodes.set->key).byteRate;
-        if (!HasOwnChannel(nodes) || bitRate == 0)
+        // For cellular modems, a site is a region with any number of cells.
+        if (!HasOwnChannel(nodes) || bitRate == 0 || (!nodes.site.empty() && HasModem(nodes)))
         {
             continue;
         }
-        auto& [count, utilization] = channels[nodes.link.profile];
+        auto& [count, utilization] = channels[{nodes.site, nodes.link.profile}];
         count += nodes.count;
         utilization +=
             static_cast<double>(nodes.count) * bitRate / GetBitsPerSecond(nodes.link.rate);

@@ -42,6 +42,26 @@ RADIO = {"network.fidelity": "message", "network.link.profile": "802.15.4"}
 LOSSY = {"network.fidelity": "message", "network.link.loss": 0.05}
 PACKET_END = {"nodes": "publisher*", "loss": 0.05, "fidelity": "packet"}
 
+MIXED = {
+    "network.fidelity": "message",
+    "traffic.publishers": [{"payload": "50B", "topic": "a"}, {"payload": "200KB", "topic": "b/c"}],
+    "traffic.subscribers": [{"topics": ["a"]}, {"topics": ["b/+"]}],
+}
+
+
+def lossy(node):
+    return {"network.links": [{"nodes": node, "loss": 0.01}]}
+
+
+def sites(*sensors):
+    numbers = iter(range(1, sum(sensors) + 1))
+    entries = [
+        {"name": f"s{place}", "nodes": [f"sensor{next(numbers)}" for _ in range(count)]}
+        for place, count in enumerate(sensors)
+    ]
+    entries.append({"name": "center", "nodes": "*"})
+    return {"network.topology": {"type": "sites", "delays": "5ms", "sites": entries}}
+
 
 def scheme(sensors=1, size="100B", **section):
     steps = [
@@ -166,6 +186,21 @@ RULES = [
         scheme(parties={"sensor": 200, "server": 10}),
     ),
     (
+        "only one node of server",
+        scheme(parties={"sensor": 10, "server": 10}),
+        scheme(parties={"sensor": 200, "server": 3}),
+    ),
+    ("pool of servers", scheme(parties={"sensor": 1, "server": 3}), scheme()),
+    ("shared radio", {**RADIO, **scheme(30), **sites(30)}, sites(15, 15)),
+    (
+        "shared radio",
+        {**RADIO, **scheme(30, "1KB"), "network.link.profile": "nb-iot"},
+        sites(30),
+    ),
+    ("recovery from loss", {**MIXED, **lossy("publisher2")}, lossy("publisher1")),
+    ("recovery from loss", {**MIXED, **lossy("subscriber2")}, lossy("subscriber1")),
+    ("recovery from loss", {**MIXED, **lossy("broker")}, lossy("publisher1")),
+    (
         "anchor peers",
         {**LEDGER, "fabric.organizations": organizations(2, 2)},
         {"fabric.organizations": organizations(2, 40)},
@@ -174,18 +209,24 @@ RULES = [
     (
         "start-up time",
         {**LEDGER, "faults": [fault("peer1.org1", type="restart")]},
-        {"faults": [fault("peer1.org1", 10, 40)]},
+        {"faults": [fault("peer1.org1", 4, 7)]},
     ),
     (
         "start-up time",
-        {**LEDGER, "faults": [fault("leader", 10, 12)]},
-        {"faults": [fault("leader", 10, 12, "link-down")]},
+        {**LEDGER, "faults": [fault("leader", 10, 10.5)]},
+        {"faults": [fault("leader", 10, 10.5, "link-down")]},
+    ),
+    (
+        "start-up time",
+        {**LEDGER, "faults": [fault("orderer1", 10, 10.6)]},
+        {"faults": [fault("orderer1", 10, 10.8)]},
     ),
     (
         "WebSocket",
-        {"traffic.publishers.payload": "1MB", "mqtt.webSocket": True},
-        {"traffic.publishers.payload": "1KB"},
+        {"traffic.publishers.payload": "5000B", "mqtt.webSocket": True},
+        {"traffic.publishers.payload": "4000B"},
     ),
+    ("WebSocket", {**MIXED, "mqtt.webSocket": True}, {"traffic.subscribers": {"topics": ["a"]}}),
     (
         "2.0.16",
         {**TRAFFIC, "mqtt.mosquitto": "2.0.16", "mqtt.maxQueuedMessages": 0},
@@ -341,7 +382,7 @@ def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
 def test_a_sweep_of_a_group_is_warned_once():
     sweep = {"sweep": {"authentication.parties.server": [10, 50, 200]}}
     (line,) = omissions(read({**scheme(), **sweep}))
-    assert "authentication.parties.server: not simulated: group protocols" in line
+    assert "authentication.parties.server: not simulated: a step to several nodes" in line
 
 
 @pytest.mark.parametrize(
