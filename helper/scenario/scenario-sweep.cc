@@ -105,6 +105,61 @@ CheckOverlap(const ScenarioEntry& axis, const std::string& earlier, KeyEditor& e
     }
 }
 
+/// @return whether a key gets an error if it has this value in a scenario.
+bool
+IsValueRefused(ScenarioValue scenario, const std::string& key, ScenarioValue value)
+{
+    value.location = {"the swept value", 0}; // tells its errors from those of other keys
+    ValuesByType cache;
+    ErrorList errors;
+    try
+    {
+        KeyEditor(scenario, cache).SetPoint({{key, value.location, value}});
+        const ScenarioPoint point(scenario, ScenarioRelations::CHECKED, cache, &errors);
+    }
+    catch (const ScenarioError& refusal)
+    {
+        errors.Add(refusal);
+    }
+    const auto found = errors.Get();
+    return std::any_of(found.begin(), found.end(), [&value](const Diagnostic& error) {
+        return error.location.file == value.location.file;
+    });
+}
+
+/// Refuses a number that the commas between its thousands have divided into several values. If they
+/// are all valid and have the form of `1,024B`, FindMissingUnit warns instead.
+void
+CheckThousands(const ScenarioEntry& axis, const ScenarioValue& scenario)
+{
+    const auto& items = axis.value.items;
+    std::vector<std::string> values;
+    values.reserve(items.size());
+    for (const auto& item : items)
+    {
+        values.push_back(item.text);
+    }
+    const auto* key = ScenarioSchema::Find(ToSchemaName(axis.key));
+    if (key && key->IsSecret())
+    {
+        return;
+    }
+    const bool takesSize = key && key->GetForm() == ScenarioForm::SIZE;
+    for (const auto& number : FindGroupedNumbers(values))
+    {
+        const bool isLikely = number.hasLeadingZero || number.followsUnit || number.isSizeInWords;
+        if ((takesSize && number.isSizeInWords) ||
+            (isLikely && IsValueRefused(scenario, axis.key, items[number.first])))
+        {
+            throw ScenarioError(items[number.first].location,
+                                "sweep." + axis.key,
+                                "a number without a comma",
+                                number.text,
+                                number.hint);
+        }
+    }
+}
+
 } // namespace
 
 ScenarioSweep
@@ -210,6 +265,7 @@ ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
     {
         CheckOverlap(entry, earlier.key, editor);
     }
+    CheckThousands(entry, scenario);
     SweepAxis axis{entry.key, {}};
     std::map<std::string, std::size_t> places;
     for (const auto& value : entry.value.items)
@@ -350,7 +406,16 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
     {
         check(last);
     }
-    auto found = ReviewAxes(sweep);
+    ScenarioValue accepted; // a refused axis has its error
+    for (const auto& entry : sweep.entries)
+    {
+        const auto isSame = [&entry](const SweepAxis& axis) { return axis.key == entry.key; };
+        if (std::any_of(m_axes.begin(), m_axes.end(), isSame))
+        {
+            accepted.entries.push_back(entry);
+        }
+    }
+    auto found = ReviewAxes(accepted);
     const auto ofPoints = warnings.Get();
     found.insert(found.end(), ofPoints.begin(), ofPoints.end());
     return found;

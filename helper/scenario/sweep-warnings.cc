@@ -8,6 +8,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/key-editor.h"
+#include "ns3/scenario-notation.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 
@@ -232,6 +233,51 @@ SweepWarnings::Get() const
     return chosen;
 }
 
+std::vector<GroupedNumber>
+FindGroupedNumbers(const std::vector<std::string>& values)
+{
+    constexpr std::size_t GROUP = 3; // digits
+    const auto countDigits = [](const std::string& text) {
+        return std::min(text.find_first_not_of("0123456789"), text.size());
+    };
+    const auto isBare = [&](std::size_t i) { return countDigits(values[i]) == values[i].size(); };
+    const auto isQuantity = [](const std::string& text) {
+        const auto value = quantity::Parse(text);
+        return value && value->unit && HasUnitSymbol(*value);
+    };
+    std::vector<GroupedNumber> found;
+    for (std::size_t first = 0; first < values.size(); ++first)
+    {
+        const auto& start = values[first];
+        if (!isBare(first) || start.empty() || start.size() > GROUP || start.front() == '0')
+        {
+            continue;
+        }
+        GroupedNumber number{first, start, ""};
+        std::size_t last = first;
+        while (isBare(last) && last + 1 < values.size() && countDigits(values[last + 1]) == GROUP)
+        {
+            number.text += "," + values[++last];
+            number.hasLeadingZero = number.hasLeadingZero || values[last].front() == '0';
+        }
+        number.followsUnit = first > 0 && isQuantity(values[first - 1]);
+        if (isQuantity(values[last]) && (first == 0 || number.followsUnit || number.hasLeadingZero))
+        {
+            const auto end = *quantity::Parse(values[last]);
+            number.isSizeInWords = end.unit->base == "B" && end.symbol.back() != 'B';
+            number.hint = ExplainNotation(number.text, isQuantity);
+            if (!number.hasLeadingZero)
+            {
+                number.hint += number.hint.empty() ? "" : ", or ";
+                number.hint += "give each value its unit";
+            }
+            found.push_back(std::move(number));
+        }
+        first = last;
+    }
+    return found;
+}
+
 std::optional<Diagnostic>
 FindMissingUnit(const std::string& key,
                 const std::vector<std::string>& values,
@@ -250,6 +296,17 @@ FindMissingUnit(const std::string& key,
     if (units == 0 || (known && known->IsSecret()))
     {
         return std::nullopt;
+    }
+    for (const auto& number : FindGroupedNumbers(values))
+    {
+        if (number.hasLeadingZero)
+        {
+            return Diagnostic::Because(DiagnosticCode::MISSING_UNIT,
+                                       location,
+                                       key,
+                                       "a comma divides " + number.text + " into several values",
+                                       number.hint);
+        }
     }
     const auto shared = ShareUnits(written);
     const auto isSame = [](const quantity::Quantity& a, const quantity::Quantity& b) {

@@ -62,6 +62,21 @@ class SweepWarnings
     std::map<Identity, std::size_t> m_indices; //!< in m_seen
 };
 
+/// Values of a list that may be one number with commas between its thousands, as in `1,056 bits`.
+/// @ingroup iot-ledger
+struct GroupedNumber
+{
+    std::size_t first{0};       //!< the position of its first group in the list
+    std::string text;           //!< its groups, with commas and the unit
+    std::string hint;           //!< what to write instead
+    bool hasLeadingZero{false}; //!< in a later group, which is then hardly a value of its own
+    bool followsUnit{false};    //!< the value before it has a unit
+    bool isSizeInWords{false};  //!< its unit is one such as bits or bytes, not B or KB
+};
+
+/// @return the grouped numbers of a list. The end of `10,50,100KB` is none. @ingroup iot-ledger
+std::vector<GroupedNumber> FindGroupedNumbers(const std::vector<std::string>& values);
+
 /**
  * @ingroup iot-ledger
  * Finds the numbers in a list that may be meant to share a neighbor's unit, as in `10,50,100KB`.

@@ -60,6 +60,31 @@ SplitOperationTerm(std::string term)
     return words;
 }
 
+/// @return a formula without its result, as in `4Th = 9.2us`, and without the dollars of LaTeX.
+std::string
+TrimFormula(std::string text)
+{
+    for (const char* sign : {"=", "~", "\u2248", "\u2243", "\u2245", "\\approx"})
+    {
+        text = text.substr(0, text.find(sign));
+    }
+    text.erase(std::remove(text.begin(), text.end(), '$'), text.end());
+    return text;
+}
+
+/// @return whether a word can name an operation. It may have a subscript in braces: `T_{E/D}`.
+bool
+CanBeOperationName(std::string word)
+{
+    if (const auto open = word.find("_{"); open != std::string::npos && word.back() == '}')
+    {
+        word.pop_back();
+        word.erase(open + 1, 1);
+    }
+    return std::isalpha(static_cast<unsigned char>(word.front())) != 0 &&
+           word.find_first_of(",:{}") == std::string::npos;
+}
+
 /// @return a term such as `4Th`, `Th x 4` or `Th`; nothing if the text is none.
 std::optional<CountedOperation>
 ReadOperationTerm(const std::string& text, const std::vector<std::string>& known)
@@ -70,9 +95,7 @@ ReadOperationTerm(const std::string& text, const std::vector<std::string>& known
         std::swap(words[0], words[1]);
     }
     const auto count = words.size() == 2 ? quantity::ParseCount(words[1]) : 1;
-    if (words.empty() || words.size() > 2 || !count ||
-        std::isalpha(static_cast<unsigned char>(words[0].front())) == 0 ||
-        words[0].find_first_of(",:{}") != std::string::npos)
+    if (words.empty() || words.size() > 2 || !count || !CanBeOperationName(words[0]))
     {
         return std::nullopt;
     }
@@ -163,7 +186,7 @@ std::vector<CountedOperation>
 ReadOperationSum(const std::string& text, const std::vector<std::string>& known)
 {
     std::vector<CountedOperation> terms;
-    std::istringstream stream(text);
+    std::istringstream stream(TrimFormula(text));
     for (std::string written; std::getline(stream, written, '+');)
     {
         const auto term = ReadOperationTerm(written, known);
@@ -190,7 +213,8 @@ WriteOperationCounts(const std::vector<CountedOperation>& terms, const std::stri
     std::string text;
     for (const auto& [name, count] : terms)
     {
-        text.append(text.empty() ? "{ " : ", ").append(quote).append(name).append(quote);
+        const std::string mark = name.find('{') == std::string::npos ? quote : "\""; // for YAML
+        text.append(text.empty() ? "{ " : ", ").append(mark).append(name).append(mark);
         text.append(": ").append(std::to_string(count));
     }
     return text + " }";

@@ -94,6 +94,10 @@ def test_the_error_shows_what_to_write(form, text, hint):
         ("size: 80B, compute: 2 x sha256", "write { sha-256: 2 }"),
         ("size: 80B, compute: Tpm + 3\u00d7T_h + Th*2 + 2Tx", "write { Tpm: 1, Th: 5, Tx: 2 }"),
         ("size: 80B, compute: sha-256(160 bits) + 2xTh", "write { sha-256(160bits): 1, Th: 2 }"),
+        ("size: 80B, compute: '4T_h + 1T_{E/D}'", 'write { Th: 4, "T_{E/D}": 1 }'),
+        ("size: 80B, compute: '$4T_{h} + 2T_{pm}$'", "write { Th: 4, Tpm: 2 }"),
+        ("size: 80B, compute: 4Th + 2Tpm \u2248 4.46 ms", "write { Th: 4, Tpm: 2 }"),
+        ("size: 80B, compute: 4Th = 9.2us", "write { Th: 4 }"),
         ("size: 80B, compute: 2 hours", ""),
         ("size: 80B, time: 5.6 MSec.", "write 5.6ms"),
         ("size: 160b", "write 160bit or 160B"),
@@ -103,6 +107,56 @@ def test_the_error_shows_what_to_write(form, text, hint):
 )
 def test_the_error_of_a_step_shows_what_to_write(fields, hint):
     assert refuse(SCHEME % fields).hint == hint
+
+
+@pytest.mark.parametrize(
+    "values, number, hint",
+    [
+        ("160 bytes, 1,056 bits", "1,056 bits", "write 1056bit"),
+        ("1,056 bits, 2,048 bits", "1,056 bits", "write 1056bit"),
+        ("1,280 bits, 4096 bits", "1,280 bits", "write 1280bit, or give each value its unit"),
+        ("64B, 1,120,008 bits", "1,120,008 bits", "write 1120008bit"),
+    ],
+)
+@pytest.mark.parametrize(
+    "scenario, key",
+    [
+        ("keyVerification: {}", "keyVerification.payload"),
+        ("traffic.publishers.count: 1", "traffic.publishers.payload"),
+        (SCHEME % "size: 80B", "authentication.schemes.ours[0].size"),
+    ],
+    ids=["verification", "traffic", "step"],
+)
+def test_a_swept_number_with_thousands_gets_one_error(scenario, key, values, number, hint):
+    error = refuse(f"{scenario}\nsweep: {{ '{key}': [{values}] }}")
+
+    assert error.key == f"sweep.{key}"
+    assert (error.value, error.hint) == (number, hint)
+
+
+def test_such_an_error_comes_without_a_warning(tmp_path):
+    (tmp_path / "s.yaml").write_text("keyVerification: {}")
+
+    _, said, code = call("check", "s.yaml", "--sweep", "payload=1,056 bits", cwd=tmp_path)
+
+    assert code == 2 and said.count("write 1056bit") == 1
+
+
+@pytest.mark.parametrize(
+    "values, hint",
+    [
+        ("10,50,100KB", "did you mean 10KB,50KB,100KB?"),
+        ("1,100KB", "did you mean 1KB,100KB?"),
+        ("512B, 1,024B", "write 1024B"),
+    ],
+)
+def test_valid_values_between_commas_still_run(values, hint):
+    scenario = il.Scenario.parse(
+        f"keyVerification: {{}}\nsweep: {{ keyVerification.payload: [{values}] }}"
+    )
+
+    assert len(scenario.core.axes[0].values) == values.count(",") + 1
+    assert [one.hint for one in scenario.diagnostics if one.code == il.Code.MISSING_UNIT] == [hint]
 
 
 def test_a_sum_that_has_a_given_cost_is_a_name():
