@@ -29,6 +29,7 @@ DEVICES = {
     "devices": {"duration": "2s", "block": {"program": meter}},
 }
 OVER_MQTT = {**AUTHENTICATION, "authentication.transport": "mqtt"}
+POWERED = {**TELEMETRY, "hosts.broker.profile": "esp32", "network.link.profile": "802.15.4"}
 
 
 def list_warned(scenario, **keys):
@@ -50,6 +51,10 @@ def list_warned(scenario, **keys):
         (TELEMETRY, "chaincode.cpu_time"),
         (TELEMETRY, "battery life"),
         (TELEMETRY, "slowest stage of create"),
+        (TELEMETRY, "energy.publisher.message"),
+        (TELEMETRY, "energy.publisher.radio"),
+        ({**TELEMETRY, "hosts.publisher.profile": "esp32"}, "energy.broker.power"),
+        ({**TELEMETRY, "network.link.profile": "nb-iot"}, "energy.publisher"),
         (AUTHENTICATION, "telemetry loss"),
         (AUTHENTICATION, "broker cpu"),
         (AUTHENTICATION, "successful attacks"),
@@ -68,6 +73,50 @@ def test_an_entry_that_one_point_has_gets_no_warning():
 
     assert list_warned(asked, sweep={"authentication.transport": ["udp", "tcp"]})
     assert not list_warned(asked, sweep={"authentication.transport": ["udp", "mqtt"]})
+
+
+@pytest.mark.parametrize(
+    "remedy",
+    [
+        {"hosts.sensor.profile": "esp32"},
+        {"hosts.sensor.power": {"idle": "1W", "busy": "2W"}},
+        {"sweep": {"hosts.sensor.profile": ["x86-server", "raspberry-pi-4"]}},
+    ],
+)
+def test_an_energy_needs_power_figures(remedy):
+    asked = {**AUTHENTICATION, "best": "lowest energy.sensor.authentication"}
+
+    (warning,) = il.Scenario.of(asked).diagnostics
+
+    assert warning.code == CODE and "hosts.sensor.profile" in warning.hint
+    assert not list_warned({**asked, **remedy})
+
+
+def test_exactly_the_energies_that_a_run_lacks_are_warned_of():
+    measured = set(il.run(POWERED).summary["quantity"])
+
+    for role in ("publisher", "broker"):
+        for name in (f"energy.{role}", f"energy.{role}.idle", f"energy.{role}.power"):
+            assert bool(list_warned(POWERED, answer=[name])) == (name not in measured), name
+    assert "energy.broker" in measured and "energy.publisher" not in measured
+    assert "energy.publisher.radio" in measured
+    assert not list_warned(POWERED, answer=["energy.publisher.radio"])
+
+
+@pytest.mark.parametrize("scenario, role", [(OVER_MQTT, "sensor"), (VERIFICATION, "device")])
+def test_a_condition_may_name_the_loss_of_any_mqtt_client(scenario, role):
+    result = il.run({**scenario, "require": f"loss of {role} < 1%"})
+
+    assert list(result.answer.passed.values()) == [True]
+    assert conditions.find_errors(il.Scenario.of({**scenario, "require": "loss of sens < 1%"}))
+
+
+def test_the_loss_of_a_party_needs_mqtt_at_some_point():
+    asked = {**AUTHENTICATION, "require": "loss of sensor < 1%"}
+
+    for transport, count in [("tcp", 1), ("mqtt", 0)]:
+        swept = {**asked, "sweep": {"authentication.transport": ["udp", transport]}}
+        assert len(conditions.find_errors(il.Scenario.of(swept))) == count
 
 
 def test_check_run_and_python_warn_once_and_before_the_runs(tmp_path, monkeypatch, quick):

@@ -3,36 +3,23 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Finds the entries of `answer` and `best` that a scenario cannot have, before any run.
 
-The rules know which sections and nodes a quantity needs. Whether a run then measures it is noted in
-the answer. Like `conditions`, this module loads no large library.
+The rules know which sections, nodes and power figures a quantity needs. Whether a run then measures
+it is noted in the answer. Like `conditions`, this module loads no large library.
 """
 
 from __future__ import annotations
 
 import contextlib
-import csv
-import io
-import itertools
-import re
 from dataclasses import replace
 from typing import TYPE_CHECKING, Iterator, Sequence
 
 from .._base import definitions
-from .._base.definitions import (
-    ATTACKS,
-    CAUSE,
-    LATENCY,
-    LOSS,
-    MEMORY,
-    OF_FLOWS,
-    STAGE,
-    SUCCESS,
-    UTILIZATIONS,
-)
+from .._base.definition import Definition
+from .._base.definitions import ATTACKS, CAUSE, LATENCY, MEMORY, OF_FLOWS, STAGE, UTILIZATIONS
 from .._base.heading import read_heading
 from .._base.refusals import Mismatch
 from .._base.text import listed
-from . import conditions
+from . import conditions, planned_nodes
 from .conditions import Term
 
 if TYPE_CHECKING:
@@ -57,7 +44,7 @@ def find_warnings(scenario: _core.Scenario) -> list[_core.Diagnostic]:
 
     entries = list(_read_entries(scenario))
     lacks: dict[tuple[str, Term], Mismatch] = {}  # at the first point
-    for point in _list_points(scenario) if entries else ():
+    for point in planned_nodes.list_points(scenario) if entries else ():
         found = {entry: lack for entry in entries if (lack := find_lack(entry[1], point))}
         lacks = {entry: lacks.get(entry, lack) for entry, lack in found.items()}
         if not (entries := list(lacks)):
@@ -80,19 +67,12 @@ def _read_entries(scenario: _core.Scenario) -> Iterator[tuple[str, Term]]:
         yield "best", conditions.parse_choice(heading.choice).term
 
 
-def _list_points(scenario: _core.Scenario) -> Iterator[_core.Scenario]:
-    keys = [axis.key for axis in scenario.axes]
-    for values in itertools.product(*(axis.values for axis in scenario.axes)):
-        yield scenario.at_point(dict(zip(keys, values))) if keys else scenario
-
-
 def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what a scenario without swept keys lacks for a term; None if a run may have it."""
     if term.quantity in (STAGE, CAUSE):  # they are of a flow, as a latency is
         term = term._replace(quantity=LATENCY)
-    is_of_balance = term.quantity in (LOSS, SUCCESS) and scenario.has("mqtt")
-    if is_of_balance and not _lacks_nodes(term, term.subject, scenario):
-        return None  # the message balance has the loss of any sender and subscriber
+    if conditions.is_of_balance(term, scenario):
+        return None
     if lack := conditions.not_applicable(term, scenario):
         return lack
     if _may_be_named_by_program(term, scenario):
@@ -112,9 +92,31 @@ def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     lacks = [
         _lacks_sections(term, family.sections, scenario)
         or _lacks_nodes(term, definition.find_role(name), scenario)
+        or _lacks_power(term, definition, name, scenario)
         for family, definition in declared
     ]
     return lacks[0] if all(lacks) else None
+
+
+def _lacks_power(
+    term: Term, definition: Definition, name: str, scenario: _core.Scenario
+) -> Mismatch | None:
+    """Return what is wrong if a name is that of an energy, and its nodes have no power figures."""
+    if not definition.name.startswith("energy."):
+        return None
+    role = definition.find_role(name)
+    rows = planned_nodes.read_table(scenario)
+    rows = [row for row in rows if row["role"].lower() == role.lower()] or rows
+    hosts = planned_nodes.list_hosts_with_power(scenario)
+    is_of_radio = term.quantity == "radio"
+    if any(row["host"] in hosts or (is_of_radio and row["radio_energy"] == "1") for row in rows):
+        return None
+    host = rows[0]["host"] if role else "NAME"
+    remedy = f"set hosts.{host}.profile to esp32 or raspberry-pi-4, or set hosts.{host}.power"
+    if is_of_radio:
+        remedy = "set network.link.profile to that of a radio, such as 802.15.4"
+    expected = f"a {'link' if is_of_radio else 'host'} with power figures"
+    return Mismatch(expected, None, term.text, remedy)
 
 
 def _may_be_named_by_program(term: Term, scenario: _core.Scenario) -> bool:
@@ -157,16 +159,12 @@ def _lacks_sections(
 
 def _lacks_nodes(term: Term, name: str, scenario: _core.Scenario) -> Mismatch | None:
     """Return what is wrong if no role, node or host has the word with which a name begins."""
-    from .. import _core
-
-    word = re.split(r"[\d. ]", name.lower())[0].removesuffix("s")
+    word = planned_nodes.find_stem(name)
     if not word:
         return None
     if word in OTHER_ROLES:
         return _lacks_sections(term, OTHER_ROLES[word].split(), scenario)
-    table = _core.describe(scenario)["nodes"]
-    csv.field_size_limit(max(csv.field_size_limit(), len(table)))  # a list of names may be long
-    rows = list(csv.DictReader(io.StringIO(table)))
+    rows = planned_nodes.read_table(scenario)
     if any(word in row[column].lower() for row in rows for column in NODE_COLUMNS):
         return None
     roles = listed(list(dict.fromkeys(row["role"] for row in rows)), "or")

@@ -9,6 +9,7 @@ They are checked before anything runs, so this module loads no large library.
 
 from __future__ import annotations
 
+import contextlib
 import difflib
 import math
 import operator
@@ -42,6 +43,7 @@ from .._base.points import DAY, short_names, split_quantity, yaml_value
 from .._base.refusals import Mismatch
 from .._base.scenario_error import ScenarioError
 from .._base.text import amount, digits, human, listed, percent, scale_of
+from . import planned_nodes
 
 if TYPE_CHECKING:
     from .. import _core
@@ -705,7 +707,8 @@ def not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     if term.quantity == BATTERY:
         return missing_battery(term, scenario)
     if term.quantity in OF_FLOWS:
-        return _unknown_flow(term, scenario)
+        unknown = _unknown_flow(term, scenario)
+        return unknown if unknown and not is_of_balance(term, scenario) else None
     if term.quantity in (*GENERAL, *definitions.NAMING, OF_EVENTS) or scenario.has("devices"):
         return None
     name = f"{term.subject}.{term.quantity}".lstrip(".")
@@ -719,6 +722,14 @@ def not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
         return None
     expected = f"a scenario with the section {listed(list(dict.fromkeys(sections)), 'or')}"
     return Mismatch(expected, None, term.text)
+
+
+def is_of_balance(term: Term, scenario: _core.Scenario) -> bool:
+    """Return whether a term is the loss or success of an MQTT client, as the balance has them."""
+    points = planned_nodes.list_points(scenario) if term.quantity in (LOSS, SUCCESS) else ()
+    with contextlib.suppress(ScenarioError):  # an invalid point has its own error
+        return any(planned_nodes.is_mqtt_client(term.subject, point) for point in points)
+    return False
 
 
 def _unknown_flow(term: Term, scenario: _core.Scenario) -> Mismatch | None:
