@@ -294,6 +294,25 @@ DescribePartyUse(const ScenarioPoint& point, ScenarioUse& use)
     }
 }
 
+/// Gives the size and the times of a step one spelling, so that stored runs fit all others.
+void
+CanonicalizeStep(ScenarioValue& step)
+{
+    for (auto& [field, location, value] : step.entries)
+    {
+        if (const auto bits = quantity::ParseBits(value.text); bits && field == "size")
+        {
+            value.text =
+                *bits % 8 == 0 ? quantity::FormatSize(*bits / 8) : std::to_string(*bits) + "bit";
+        }
+        else if (const auto time = quantity::ParseTime(value.text);
+                 time && (field == "time" || field == "compute"))
+        {
+            value.text = quantity::FormatTime(*time);
+        }
+    }
+}
+
 class AuthenticationSection : public Section
 {
   public:
@@ -365,6 +384,21 @@ class AuthenticationSection : public Section
     void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
     {
         DescribeSchemes(point, network);
+    }
+
+    void Print(const ScenarioPoint& /* point */, ScenarioValue& printed) const override
+    {
+        const std::string key = AUTHENTICATION + "schemes";
+        if (const auto* written = printed.FindPath(key))
+        {
+            auto schemes = *written;
+            for (auto& scheme : schemes.entries)
+            {
+                auto& steps = scheme.value.items;
+                std::for_each(steps.begin(), steps.end(), CanonicalizeStep);
+            }
+            printed.PutPath(key, std::move(schemes));
+        }
     }
 
     void DescribeUse(const ScenarioPoint& point,

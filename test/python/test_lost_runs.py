@@ -211,6 +211,74 @@ def test_a_respelled_cost_keeps_its_runs(tmp_path, quick, key):
     assert identify_runs(tmp_path) == before
 
 
+def with_step(**fields):
+    steps = [{"from": "sensor", "to": "server", **fields}]
+    section = {"parties": {"sensor": 1, "server": 1}, "duration": "2s", "schemes": {"a": steps}}
+    return {"network": {"fidelity": "message"}, "authentication": section}
+
+
+@pytest.mark.parametrize("size, bits", [("64 bytes", 512), ("8192bit", 8192), ("163 bits", 163)])
+def test_a_step_is_stored_in_one_spelling(size, bits):
+    one = il.Scenario.of(with_step(size=size, time="0.002 sec", compute="1000us"))
+    other = il.Scenario.of(with_step(size=f"{bits / 1000}kbit", time="2ms", compute="0.001s"))
+    larger = il.Scenario.of(with_step(size=f"{bits + 1}bit", time="2ms", compute="1ms"))
+
+    assert one.to_yaml() == other.to_yaml() != larger.to_yaml()
+
+
+def backdate(folder, replacements=()):
+    """Make a result look like one of release 1.2.0, with other texts in its stored scenarios."""
+    for path in [*folder.rglob("scenario.yaml"), *folder.rglob(manifest.NAME)]:
+        text = path.read_text(encoding="utf-8")
+        for old, new in replacements:
+            text = text.replace(old, new)
+        if path.name == manifest.NAME:
+            facts = {**json.loads(text), "versions": {"iot-ledger": "1.2.0"}, "digest": "older"}
+            text = json.dumps(facts)
+        path.write_text(text, encoding="utf-8")
+
+
+@pytest.mark.long
+def test_a_respelled_step_keeps_its_runs(tmp_path, quick):
+    il.sweep(with_step(size="64B", time="2ms"), TWO, out=tmp_path)
+    before = identify_runs(tmp_path)
+
+    il.sweep(with_step(size="512bit", time="0.002 sec"), TWO, out=tmp_path)
+    assert identify_runs(tmp_path) == before
+
+    backdate(tmp_path, [("64B", "512bit")])
+    with announcing(tmp_path):
+        longer = {DELAY: ["1ms", "2ms", "3ms"]}
+        il.sweep(with_step(size="64 bytes", time="2ms"), longer, out=tmp_path, keep=True)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("study, runs", [({}, 1), (STUDY, 2)])
+def test_keep_says_once_that_it_mixes_releases(tmp_path, quick, study, runs):
+    def list_said(axes):
+        with warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("always")
+            il.sweep({**TELEMETRY, **study}, axes, repetitions=runs, out=tmp_path, keep=True)
+        return [str(one.message) for one in caught if "CHANGELOG.md" in str(one.message)]
+
+    assert not list_said(TWO)
+    backdate(tmp_path)
+    kept = len(list(tmp_path.glob("*/run*/manifest.json")))
+    assert not list_said(TWO)
+    (line,) = list_said({DELAY: ["1ms", "2ms", "3ms"]})
+
+    assert f"adds {kept // 2} run" in line
+    assert f"of release {il.__version__} to {kept} runs of release 1.2.0" in line
+
+
+@pytest.mark.long
+def test_a_key_that_is_no_longer_swept_is_the_reason(tmp_path, quick):
+    il.sweep(TELEMETRY, {DELAY: ["1ms", "5ms"]}, out=tmp_path)
+
+    with announcing(tmp_path, f"are deleted ({DELAY} is no longer swept)"):
+        il.sweep({**TELEMETRY, DELAY: "2ms"}, out=tmp_path, replace=True)
+
+
 def run_failing(folder):
     (folder / "failing.yaml").write_text(yaml.safe_dump(FAILING), encoding="utf-8")
     printed, said, code = call("run", "failing.yaml", "--out", "out", "--json", cwd=folder)

@@ -21,9 +21,10 @@ from .._base.heading import read_heading
 from .._base.points import Point, expand
 from .._base.progress import Progress
 from .._results import merge
-from .._store import deletions, former_defaults
+from .._store import deletions, folders, former_defaults
+from .._store.inputs import STAGES
 from .._store.stored import Pairs
-from . import executors, losses, stage_folders, sweeps
+from . import executors, losses, releases, stage_folders, sweeps
 from .fork_server import SERVERS
 from .sweeps import Plan
 
@@ -62,11 +63,20 @@ def execute(
             run_stages = partial(
                 make_runs, jobs=jobs, executor=executor, progress=progress, changed=changed
             )
+            staged = (plan.out / STAGES).glob(f"*/{folders.POINTS}/run*") if plan.keep else ()
+            earlier = folders.identify_runs(staged)
             study = _make_study(scenario, plan)
             stages = _run_stages(study, plan, planner, run_stages)
             points = [_at_stage(point, study) for point in plan.points]
             final = replace(planner(plan.out, points=points), scenario_yaml=plan.scenario_yaml)
             stage_folders.link_last_runs(stages, final)
+            if earlier:  # only now is it known which runs the result has
+                added = [
+                    task
+                    for task in final.tasks
+                    if not folders.identify_runs([Path(task.folder)]) <= earlier
+                ]
+                releases.announce_mixture(plan.out, final.tasks, added)
             return sweeps.publish(final, answer)
 
 

@@ -37,7 +37,7 @@ from .._evaluation import availability, conditions
 from .._results import merge
 from .._store import cpp_results, deletions, folders, former_defaults, growth, manifest, profile_facts, trace_files
 from .._store.inputs import UP, Inputs, add_modules
-from . import executors, losses
+from . import executors, losses, releases
 from .fork_server import SERVERS
 from .plan import Plan as Plan, is_done
 from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
@@ -223,6 +223,8 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
         waiting = begin(plan, replace, changed)
         if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
             warn_caller([advice], UserWarning)
+        if plan.keep:
+            releases.announce_mixture(plan.out, plan.tasks, waiting)
         make_runs(plan, waiting, jobs, executor, progress)
         return publish(plan, answer)
 

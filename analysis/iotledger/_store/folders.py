@@ -67,6 +67,11 @@ def _refuse_other(folder: Path, found: Difference) -> None:
 
 def describe_first(said: Pairs) -> str:
     """The first of some differences in parentheses, after a space; nothing if there is none."""
+    for key, (_, here) in said.items():
+        axis = key.removeprefix("sweep.")
+        if axis not in (key, "repetitions") and here is None:  # its value there is that of no particular point
+            others = [other for other in said if other != "sweep.repetitions" and not f".{other}".endswith(f".{axis}")]
+            return f" ({axis} is no longer swept{', and more' if others else ''})"
     more = ", and more" if len(said) > 1 else ""
     return next((f" ({describe({key: pair})}{more})" for key, pair in said.items()), "")
 
