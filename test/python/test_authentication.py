@@ -268,7 +268,8 @@ def test_tls_with_an_open_connection_also_waits_for_a_radio_to_wake():
 @long
 @pytest.mark.filterwarnings("error::UserWarning")
 def test_a_sweep_over_transports_warns_of_nothing():
-    il.sweep(scenario(exchange()), {"authentication.transport": ["udp", "mqtt"]})
+    without_costs = scenario(exchange(), keys={"crypto.operations": {}})  # no step computes puf
+    il.sweep(without_costs, {"authentication.transport": ["udp", "mqtt"]})
 
 
 @pytest.mark.parametrize("fidelity", FIDELITIES)

@@ -68,10 +68,8 @@ EVERYTHING = [
                 "power": {"idle": "9mW", "busy": "90mW", "sleep": "20uW"},
                 "wakeTime": "200ms",
                 "battery": {"capacity": "1Ah", "selfDischarge": "1%"},
-                "operations": {"puf": "1ms"},
             }
         },
-        "crypto": {"operations": {"puf": "2ms"}},
         "mqtt": {
             **dict.fromkeys(("packetCost", "deliveryCost", "connectCost", "subscribeCost"), "3us"),
             "listenBacklog": 10,
@@ -81,6 +79,19 @@ EVERYTHING = [
             "rateLimit": "aws-iot-core",
         },
         "traffic": {"publishers": {"count": 3, "sleep": True}},
+    },
+    {
+        "hosts": {"sensor": {"operations": {"puf": "1ms"}}},
+        "crypto": {"operations": {"puf": "2ms"}},
+        "authentication": {
+            "parties": {"sensor": 1, "server": 1},
+            "schemes": {
+                "ours": [
+                    {"from": "sensor", "compute": {"puf": 1}, "to": "server", "size": "8B"},
+                    {"from": "server", "compute": {"puf": 1}},
+                ]
+            },
+        },
     },
     {
         "network": {"link": {"delayCost": "5us"}},

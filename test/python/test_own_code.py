@@ -165,9 +165,9 @@ print(*study.devices["value"])
 
 @pytest.mark.long
 def test_a_sweep_of_a_scripts_own_objects_is_made_anew_when_they_or_their_globals_change(tmp_path):
-    def sweep(factor):
+    def sweep(factor, repeats=False):
         said, complaint = python("script.py", str(factor), cwd=tmp_path).communicate()
-        assert not complaint
+        assert "1 finished run" in complaint if repeats else not complaint
         return said.split(), [seconds for _, seconds in sorted(made(tmp_path / "out").items())]
 
     (tmp_path / "script.py").write_text(SCRIPT)
@@ -175,10 +175,10 @@ def test_a_sweep_of_a_scripts_own_objects_is_made_anew_when_they_or_their_global
 
     assert values == ["2", "100"]
     assert sweep(2) == (values, first)
-    values, third = sweep(3)
+    values, third = sweep(3, repeats=True)
     assert values == ["3", "100"] and third[0] != first[0] and third[1] == first[1]
     edit(tmp_path / "script.py", "1 * FACTOR", "5 * FACTOR")
-    assert sweep(3)[0] == ["15", "100"]
+    assert sweep(3, repeats=True)[0] == ["15", "100"]
     assert "5 * FACTOR" in next((tmp_path / "out").glob("0001*/run1/code/script.py")).read_text()
 
 
