@@ -162,9 +162,11 @@ def test_a_sweep_warns_of_each_partition_that_separates_nothing():
 
 def test_degrading_the_only_site_is_warned_of():
     alone = il.Scenario.parse(PLANT).set("network.topology.sites", [{"name": "all", "nodes": "*"}])
-    (warning,) = alone.set("faults", [{**cut("all"), "type": "degrade", "loss": 0.1}]).warnings
+    degraded = alone.set("faults", [{**cut("all"), "type": "degrade", "loss": 0.1}])
+    of_fault, of_delays = degraded.warnings
 
-    assert "the degradation has no effect" in warning
+    assert "the degradation has no effect" in of_fault
+    assert "network.topology.delays: no effect, because all nodes are at one site" in of_delays
 
 
 def test_a_leader_that_is_cut_off_from_itself_is_warned_of_by_the_run(tmp_path):
