@@ -71,12 +71,16 @@ DescribeNetwork()
                                 (has("broker") && host.GetText("mqtt.threads") != "1");
         return isParallel ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
     };
-    static const KeyNeed secondSite{[](const ValueContext& value, const NodeDescription& nodes) {
-                                        return nodes.site.empty() ||
-                                               nodes.site != value.network.GetGroups().front().site;
-                                    },
-                                    {"no effect, because all nodes are at one site",
-                                     "a node belongs to the first site that lists it"}};
+    static const KeyNeed secondSite{
+        [](const ValueContext& value, const NodeDescription& nodes) {
+            // A single site must have the matrix [[0s]].
+            const auto* delays = value.point.FindWritten("network.topology.delays");
+            const bool isRequired = delays && delays->items.size() == 1 && delays->text.empty();
+            return isRequired || nodes.site.empty() ||
+                   nodes.site != value.network.GetGroups().front().site;
+        },
+        {"no effect, because all nodes are at one site",
+         "a node belongs to the first site that lists it"}};
     static const KeyNeed computation{[](const ValueContext& value, const NodeDescription& nodes) {
                                          const bool isGuest =
                                              nodes.set->role == "guest" && value.point.Has("serve");
