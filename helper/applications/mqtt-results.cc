@@ -39,7 +39,12 @@ MqttResults::AddBroker(const Ptr<Installation>& installation)
                        "brokers/" + profile.GetName());
     m_results.NameProfile("mqtt.profile", profile.GetName());
     WatchBrokerWaits(m_results.load.GetWaits(), broker, name);
-    m_results.load.Watch("inbox", name, "broker", [broker] { return broker->GetInboxWait(); });
+    m_results.load.WatchDepartures(
+        "inbox",
+        name,
+        "broker",
+        [broker] { return ResourceLoad{Time(), broker->GetInboxWait()}; },
+        [broker] { return broker->GetTotals().inbox; });
     m_results.load.Watch("outbox", name, "broker", [broker] { return broker->GetOutboxWait(); });
 }
 

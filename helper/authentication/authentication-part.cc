@@ -248,10 +248,10 @@ class AuthenticationPart : public SimulationPart
         const auto& host = environment.machine.host;
         const auto loop = CreateObject<ProgramLoop>(host, host, environment.strand);
         auto& load = m_network.load;
-        load.Watch("unread", environment.name, party, [loop] { return loop->GetWait(); });
-        load.GetWaits().Watch("unread", environment.name, party, WaitRecorder::SPEED, [loop] {
-            return loop->GetTotals();
-        });
+        const auto getLoad = [loop] { return ResourceLoad{Time(), loop->GetWait()}; };
+        const auto getTotals = [loop] { return loop->GetTotals(); };
+        load.WatchDepartures("unread", environment.name, party, getLoad, getTotals);
+        load.GetWaits().Watch("unread", environment.name, party, WaitRecorder::SPEED, getTotals);
         return loop;
     }
 

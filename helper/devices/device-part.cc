@@ -242,14 +242,17 @@ DevicePart::InstallDevice(Device& device, int64_t stream)
         });
     }
     m_recorder.Watch(node, group.name);
-    m_network.load.Watch("unread", name, group.name, [&device] {
-        return std::max(device.node->GetUnread().wait, device.loop->GetWait());
-    });
-    m_network.load.GetWaits().Watch("unread", name, group.name, WaitRecorder::SPEED, [&device] {
+    const auto getLoad = [&device] {
+        const Time wait = std::max(device.node->GetUnread().wait, device.loop->GetWait());
+        return ResourceLoad{Time(), wait};
+    };
+    const auto getTotals = [&device] {
         QueueTotals totals = device.node->GetUnread().totals;
         totals += device.loop->GetTotals();
         return totals;
-    });
+    };
+    m_network.load.WatchDepartures("unread", name, group.name, getLoad, getTotals);
+    m_network.load.GetWaits().Watch("unread", name, group.name, WaitRecorder::SPEED, getTotals);
     m_network.faults.AddProgram(name, node);
     m_network.connections.Watch(client,
                                 name,

@@ -491,9 +491,12 @@ MqttPart::Watch(std::size_t number)
     auto& windows = m_events.back()->GetWindows();
     SetWindowKeys(windows, number, m_network.scenario, *m_settings, *m_mqtt);
     WatchBrokerWaits(m_network.load.GetWaits(), broker.program, environment.name, &windows);
-    m_network.load.Watch("inbox", environment.name, "broker", [program = broker.program] {
-        return program->GetInboxWait();
-    });
+    m_network.load.WatchDepartures(
+        "inbox",
+        environment.name,
+        "broker",
+        [program = broker.program] { return ResourceLoad{Time(), program->GetInboxWait()}; },
+        [program = broker.program] { return program->GetTotals().inbox; });
     m_network.load.Watch("outbox", environment.name, "broker", [program = broker.program] {
         return program->GetOutboxWait();
     });
@@ -503,7 +506,8 @@ MqttPart::Watch(std::size_t number)
             busy = std::max(busy, program->GetRateLimitBusyTime()); // its connection may have ended
             return ResourceLoad{busy, program->GetRateLimitWait()};
         };
-        m_network.load.WatchLoad("throttle", environment.name, "broker", getLoad);
+        const auto getTotals = [program = broker.program] { return program->GetAdmissions(); };
+        m_network.load.WatchDepartures("throttle", environment.name, "broker", getLoad, getTotals);
     }
 }
 

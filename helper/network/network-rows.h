@@ -70,6 +70,7 @@ struct NodeGroupRow
     TimeCell startSpread;
     TimeCell duration;
     TimeCell warmUp;
+    std::optional<double> arrivalRate{};
 };
 
 /// A row of network.csv. @ingroup iot-ledger

@@ -143,6 +143,10 @@ SetRhythmCells(NodeGroupRow& row, const WorkRhythm& rhythm)
     row.cycle = UnlessZero(rhythm.cycle);
     row.keepAlive = UnlessZero(rhythm.keepAlive);
     row.startSpread = UnlessZero(rhythm.startSpread);
+    if (rhythm.rate > 0)
+    {
+        row.arrivalRate = rhythm.rate;
+    }
 }
 
 /// @return [W] by the name of each host of a scenario, its power in deep sleep, if that is known.

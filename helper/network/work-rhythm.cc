@@ -6,6 +6,7 @@
 
 #include "work-rhythm.h"
 
+#include "ns3/arrival-schedule.h"
 #include "ns3/node-group.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
@@ -33,6 +34,9 @@ MakeRhythm(std::string_view section, const std::string& arrivals, GetTime getTim
         rhythm.pattern = WorkRhythm::RANDOM;
         rhythm.interval = getTime("interval");
         rhythm.cycle = getTime("burstLength") + getTime("pause");
+        rhythm.rate = ArrivalSchedule::GetBurstRate(rhythm.interval,
+                                                    getTime("burstLength"),
+                                                    getTime("pause"));
     }
     else if (rhythm.arrivals == "periodic" || rhythm.arrivals == "poisson")
     {
@@ -40,6 +44,7 @@ MakeRhythm(std::string_view section, const std::string& arrivals, GetTime getTim
                          : getTime("jitter").IsZero() ? WorkRhythm::PERIODIC
                                                       : WorkRhythm::IRREGULAR;
         rhythm.interval = getTime("interval");
+        rhythm.rate = rhythm.interval.IsZero() ? 0 : 1 / rhythm.interval.GetSeconds();
         const auto factor = static_cast<int64_t>(batch);
         const bool fits = rhythm.interval.GetTimeStep() <= Time::Max().GetTimeStep() / factor;
         rhythm.cycle = fits ? rhythm.interval * factor : Time::Max();

@@ -46,6 +46,7 @@ struct WorkRhythm
     uint64_t batch{1};      //!< arrivals in a cycle
     bool sleeps{false};     //!< it is in deep sleep between cycles, by its key `sleep`
     bool isRecorded{false}; //!< its load follows a recording, or all load that it serves does
+    double rate{0};         //!< [1/s] of its arrivals in the long run; 0: not known
 
     /// @return results.warmUp if that is set, and else zero for a recording. Nothing: the warm-up
     /// is a fifth of the load.

@@ -60,6 +60,19 @@ LoadRecorder::WatchLoad(const std::string& kind,
 }
 
 void
+LoadRecorder::WatchDepartures(const std::string& kind,
+                              const std::string& node,
+                              const std::string& role,
+                              std::function<ResourceLoad()> getLoad,
+                              std::function<QueueTotals()> getTotals)
+{
+    WatchLoad(kind, node, role, std::move(getLoad));
+    auto& group = m_groups.at({kind, role});
+    group.counters.push_back({std::move(getTotals)});
+    NS_ASSERT_MSG(group.counters.size() == group.gauges.size(), "some members have no counter");
+}
+
+void
 LoadRecorder::Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval)
 {
     Start(resources, interval);
@@ -384,13 +397,14 @@ LoadRecorder::AddRow(const std::string& kind, const std::string& role, Group& gr
         }
     }
     const Time since = std::exchange(group.since, Simulator::Now());
+    LoadRow row;
+    Count(group, longest.IsStrictlyPositive() ? slowest : fullest, row);
     if (most > 0 || longest.IsStrictlyPositive())
     {
         // A packet counts when it begins, and a strand's task when it ends: either may lap over.
         const double share = std::min(
             static_cast<double>(most) / static_cast<double>((group.since - since).GetNanoSeconds()),
             1.0);
-        LoadRow row;
         row.run = m_run;
         row.begin = since;
         row.time = group.since;
@@ -404,6 +418,27 @@ LoadRecorder::AddRow(const std::string& kind, const std::string& role, Group& gr
         row.topNode = *top;
         row.topBusy = NanoSeconds(topBusy);
         iotledger::AddRow(m_table, row);
+    }
+}
+
+void
+LoadRecorder::Count(Group& group, const std::string* node, LoadRow& row)
+{
+    // Totals begin again after a restart.
+    const auto advance = [](uint64_t& sampled, uint64_t total) {
+        return total - std::min(std::exchange(sampled, total), total);
+    };
+    for (std::size_t member = 0; member < group.counters.size(); ++member)
+    {
+        Counter& counter = group.counters[member];
+        const QueueTotals totals = counter.read();
+        const uint64_t departures = advance(counter.departures, totals.arrivals);
+        const uint64_t drops = advance(counter.drops, totals.drops);
+        if (group.gauges[member].name == node)
+        {
+            row.departures = departures;
+            row.drops = drops;
+        }
     }
 }
 

@@ -26,6 +26,7 @@ namespace iotledger
 {
 
 class WaitRecorder;
+struct LoadRow;
 
 /**
  * @ingroup iot-ledger
@@ -65,6 +66,14 @@ class LoadRecorder
                    const std::string& role,
                    std::function<ResourceLoad()> getLoad);
 
+    /// The same for a queue whose items need not be operations of a flow, which have their own
+    /// rows. @param getTotals counts an arrival when it leaves the queue
+    void WatchDepartures(const std::string& kind,
+                         const std::string& node,
+                         const std::string& role,
+                         std::function<ResourceLoad()> getLoad,
+                         std::function<QueueTotals()> getTotals);
+
     /// Watches the machines and links of all that @p resources watches, and the links between
     /// switches. Both must outlive the sampling.
     void Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval);
@@ -90,11 +99,20 @@ class LoadRecorder
         int64_t before{0};  //!< [ns] when the period began
     };
 
+    /// The items that have passed a member of a group.
+    struct Counter
+    {
+        std::function<QueueTotals()> read;
+        uint64_t departures{0}; //!< at the last sample
+        uint64_t drops{0};      //!< at the last sample
+    };
+
     struct Group
     {
         std::function<ResourceLoad(std::size_t)> read;
         std::vector<Gauge> gauges;
         Time since; //!< its last sample
+        std::vector<Counter> counters{}; //!< none, or one for each gauge
     };
 
     void Add(const std::string& kind,
@@ -112,6 +130,9 @@ class LoadRecorder
     void Sample();
     void SampleAll(); //!< whether or not a group is due
     void AddRow(const std::string& kind, const std::string& role, Group& group);
+
+    /// Samples a group's counters. @param node the name of the gauge that @p row is about
+    static void Count(Group& group, const std::string* node, LoadRow& row);
 
     uint64_t m_run;
     Time m_interval;

@@ -320,6 +320,14 @@ LoadRow::Describe()
         Column("top_busy_s", &Row::topBusy, "s",
             "How long top_node was busy from since_s to time_s. Divided by the length of that "
             "time, it is the utilization of the role's busiest node."),
+        Column("departures", &Row::departures, "",
+            "Items that left the queue in the sampling interval, at the node in the column queue "
+            "or, if nothing waited, in the column node. They had arrived by time_s minus wait_s. "
+            "Only for the kinds inbox, unread (items that have waited) and throttle (messages of "
+            "the connection with the most drops). For a core, disk or link, the work that has "
+            "arrived by time_s departs by time_s plus wait_s."),
+        Column("drops", &Row::drops, "",
+            "Further arrivals in the sampling interval, for which that queue had no room."),
     });
     // clang-format on
     return table;

@@ -84,6 +84,8 @@ struct LoadRow
     TimeCell since;
     std::string_view topNode;
     TimeCell topBusy;
+    std::optional<uint64_t> departures{};
+    std::optional<uint64_t> drops{};
 };
 
 /// A row of waits.csv. @ingroup iot-ledger

@@ -199,16 +199,17 @@ double
 NodeGroup::CountMessages(Time duration) const
 {
     const auto get = [this](const std::string& field) {
-        return quantity::ParseTime(fields.at(field))->GetSeconds();
+        return *quantity::ParseTime(fields.at(field));
     };
     const auto& arrivals = fields.at("arrivals");
     if (arrivals == "recorded")
     {
         return static_cast<double>(count * times.size());
     }
-    const double ofOne = arrivals == "bursts" ? (1 + get("burstLength") / get("interval")) /
-                                                    (get("burstLength") + get("pause"))
-                                              : 1 / get("interval");
+    const double ofOne =
+        arrivals == "bursts"
+            ? ArrivalSchedule::GetBurstRate(get("interval"), get("burstLength"), get("pause"))
+            : 1 / get("interval").GetSeconds();
     return count * ofOne * duration.GetSeconds();
 }
 

@@ -575,6 +575,19 @@ MqttBroker::GetRateLimitBusyTime() const
     return longest;
 }
 
+QueueTotals
+MqttBroker::GetAdmissions() const
+{
+    QueueTotals worst;
+    m_connections.ForEach([&worst](const MqttConnection& connection) {
+        if (connection.throttle && connection.throttle->GetAdmissions().drops > worst.drops)
+        {
+            worst = connection.throttle->GetAdmissions();
+        }
+    });
+    return worst;
+}
+
 const MqttBrokerStatistics&
 MqttBroker::GetStatistics() const
 {

@@ -44,8 +44,10 @@ MqttThrottle::AdmitPublish(Time arrived)
 {
     if (!m_drops || m_in.messages.Take(arrived))
     {
+        ++m_in.admissions.arrivals;
         return true;
     }
+    ++m_in.admissions.drops;
     m_report(MqttRestriction::PUBLISH_DROPPED);
     return false;
 }
@@ -55,8 +57,10 @@ MqttThrottle::AdmitDelivery()
 {
     if (!m_drops || m_out.messages.Take(GetNow()))
     {
+        ++m_out.admissions.arrivals;
         return true;
     }
+    ++m_out.admissions.drops;
     m_report(MqttRestriction::DELIVERY_DROPPED);
     return false;
 }
@@ -78,6 +82,12 @@ MqttThrottle::GetBusyTime() const
                      m_in.bytes.GetBusyTime(now),
                      m_out.messages.GetBusyTime(now),
                      m_out.bytes.GetBusyTime(now)});
+}
+
+const QueueTotals&
+MqttThrottle::GetAdmissions() const
+{
+    return m_out.admissions.drops > m_in.admissions.drops ? m_out.admissions : m_in.admissions;
 }
 
 void

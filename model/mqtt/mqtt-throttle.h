@@ -53,6 +53,9 @@ class MqttThrottle : public LayeredChannel
 
     Time GetBusyTime() const; //!< @return of its busiest TokenBucket
 
+    /// @return the messages that were admitted and dropped in the direction with more drops.
+    const QueueTotals& GetAdmissions() const;
+
     void Send(const SharedBytes& message) override;
     uint64_t GetBacklog() const override;
     void Close() override;
@@ -78,6 +81,7 @@ class MqttThrottle : public LayeredChannel
         uint64_t queuedBytes{0}; //!< [B]
         Alarm alarm{};           //!< for the first of the queue
         bool lacksBytes{false};  //!< the last delay was for `bytes`, not for `messages`
+        QueueTotals admissions{};
     };
 
     void Offer(Direction& way, const SharedBytes& packet); //!< passes it on, now or later

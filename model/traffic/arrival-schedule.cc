@@ -87,6 +87,15 @@ ArrivalSchedule::SetSource(std::function<Time()> next)
     m_source = std::move(next);
 }
 
+double
+ArrivalSchedule::GetBurstRate(Time interval, Time burstLength, Time pause)
+{
+    // A burst begins with a message, and goes on to the next with the probability exp(-ratio).
+    const double ratio = interval.GetSeconds() / burstLength.GetSeconds();
+    const double messages = -1 / std::expm1(-ratio);
+    return messages / (burstLength.GetSeconds() + pause.GetSeconds());
+}
+
 int64_t
 ArrivalSchedule::AssignStreams(int64_t stream)
 {
@@ -125,8 +134,18 @@ ArrivalSchedule::NextPeriodic()
 Time
 ArrivalSchedule::NextInBurst()
 {
-    m_next += m_interval;
-    if (m_count++ == 0 || m_next >= m_burstEnd)
+    if (m_count++ > 0)
+    {
+        m_next += m_interval;
+    }
+    else if (Scale(m_burstLength + m_pause, m_random->GetValue(0, 1)) < m_burstLength)
+    {
+        // A random instant finds a burst whose age and whose rest are both exponentially
+        // distributed, with the mean of a whole burst.
+        m_next = m_interval - Draw(m_burstLength) % m_interval;
+        m_burstEnd = Draw(m_burstLength);
+    }
+    if (m_next >= m_burstEnd)
     {
         m_next = m_burstEnd + Draw(m_pause);
         m_burstEnd = m_next + Draw(m_burstLength);

@@ -31,7 +31,8 @@ namespace iotledger
  *   up to Jitter, and the delays do not add up;
  * - poisson: at random, Interval apart in the mean (exponentially distributed gaps);
  * - bursts: every Interval during bursts of mean length BurstLength, with pauses of mean length
- *   Pause between them (both exponentially distributed);
+ *   Pause between them (both exponentially distributed). The schedule starts in its long-run state:
+ *   within a burst with the probability BurstLength / (BurstLength + Pause);
  * - recorded: at the times that SetTimes gives.
  *
  * The schedule only draws the times; its caller sends.
@@ -53,6 +54,9 @@ class ArrivalSchedule : public Object
 
     /// Has @p next say the times, whatever the attributes are. It does what Next does.
     void SetSource(std::function<Time()> next);
+
+    /// @return [1/s] the long-run rate of `bursts` with these values of the attributes.
+    static double GetBurstRate(Time interval, Time burstLength, Time pause);
 
     /// Pins the random stream. @return how many were taken.
     int64_t AssignStreams(int64_t stream);

@@ -1754,6 +1754,14 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "How long top_node was busy from since_s to time_s. Divided by the length of that time, it is the"
                 " utilization of the role's busiest node."),
+            "departures": (
+                "integer", "",
+                "Items that left the queue in the sampling interval, at the node in the column queue or, if "
+                "nothing waited, in the column node. They had arrived by time_s minus wait_s. Only for the kinds "
+                "inbox, unread (items that have waited) and throttle (messages of the connection with the most "
+                "drops). For a core, disk or link, the work that has arrived by time_s departs by time_s plus "
+                "wait_s."),
+            "drops": ("integer", "", "Further arrivals in the sampling interval, for which that queue had no room."),
         },
     },
     "messages": {
@@ -1937,6 +1945,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Time at the start of the node's load that steady-state figures leave out: results.warmUp if that"
                 " key is set, and otherwise 0 if the load follows a recording. Empty if the default applies, a "
                 "fifth of the load."),
+            "arrivals_per_s": (
+                "real", "1/s",
+                "Long-run rate of each node's arrivals, with the pauses between bursts. Empty if it is unknown."),
         },
     },
     "operations": {

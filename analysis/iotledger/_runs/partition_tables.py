@@ -109,8 +109,12 @@ def _busiest(rows: Sequence[Row]) -> Iterator[Row]:
                 key=lambda row: float(row["wait_s"]),
                 default={"queue": "", "wait_s": "0"},
             )
+            busiest = max(found, key=lambda row: float(row["busy"]))
+            counted = longest if longest["queue"] else busiest
             yield {
-                **max(found, key=lambda row: float(row["busy"])),
+                **busiest,
+                "departures": counted["departures"],
+                "drops": counted["drops"],
                 "begin_s": texts[times[span]],
                 "time_s": end,
                 "queue": longest["queue"],

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
 HIGH_LOADS = (1.3, 5.0)  # as multiples of the capacity
 LOW_LOADS = (0.3, 0.7)
+BURSTS = (20, 200)  # that begin in a run, on average
 NONE, FAULT, LINK_ERRORS, CONFLICTS = "none", "fault", "link errors", "conflicts"
 HEADERS = 1.08  # the bytes on a link for each byte of a payload of several packets
 SYNCS_OF_BLOCK = 4  # the synchronous writes with which a peer commits a block
@@ -45,6 +46,7 @@ class Family:
     make: Callable[[random.Random, Load], Keys]
     nodes: tuple[str, ...]  # that a fault may hit
     rates: tuple[float, float] = (15.0, 40.0)  # the range of the offered rate [1/s]
+    arrivals: str = ""  # if they are not those of the `Load`
 
 
 @dataclass(frozen=True)
@@ -93,7 +95,7 @@ def _draw_one(
         scenario["network.link.loss"] = round(generator.uniform(0.002, 0.01), 4)
     elif disturbance == CONFLICTS:
         _add_conflicts(generator, scenario)
-    return Drawn(family.name, ratio, load.arrivals, disturbance, scenario)
+    return Drawn(family.name, ratio, family.arrivals or load.arrivals, disturbance, scenario)
 
 
 def _draw_fault(generator: random.Random, family: Family, load: Load) -> Keys:
@@ -243,6 +245,67 @@ def _fabric_calls(generator: random.Random, load: Load) -> Keys:
     return _ledger(load, BatchTimeout=timeout, limits={"gatewayService": calls})
 
 
+def _authentication(generator: random.Random, load: Load, devices: int, **keys: Any) -> Keys:
+    """The server's cores need a given time for each request."""
+    cores = generator.randint(1, 3)
+    steps = [
+        {"from": "sensor", "to": "server", "size": "100B"},
+        {"from": "server", "time": _seconds(cores / load.capacity), "to": "sensor", "size": "60B"},
+    ]
+    section = {
+        "parties": {"sensor": devices, "server": 1},
+        "schemes": {"ours": steps},
+        "transport": generator.choice(["udp", "tcp"]),
+        "timeout": generator.choice(["3s", "30s"]),
+        "duration": _seconds(load.seconds),
+    }
+    return {"hosts.server.cores": cores, "authentication": section | keys}
+
+
+def _authentication_server(generator: random.Random, load: Load) -> Keys:
+    """Devices authenticate at a steady rate, and may give up waiting."""
+    devices = generator.randint(3, 200)
+    interval = _seconds(devices / load.rate)
+    return _authentication(generator, load, devices, interval=interval, arrivals=load.arrivals)
+
+
+def _authentication_storms(generator: random.Random, load: Load) -> Keys:
+    """All devices authenticate at nearly the same time, in one to eight storms."""
+    devices = round(load.rate * load.seconds / generator.choice([1, 1, 2, 3, 5, 8]))
+    interval = devices / load.rate
+    spread = generator.choice([0, 0.02, 0.1, 0.3]) * interval
+    keys = {"interval": _seconds(interval), "startSpread": _seconds(spread)}
+    return _authentication(generator, load, devices, **keys)
+
+
+def _draw_bursts(generator: random.Random, load: Load) -> tuple[int, Keys]:
+    """Return a number of senders and the keys of their arrivals, for a range of bursts in a run."""
+    bursts = math.exp(generator.uniform(*map(math.log, BURSTS)))
+    senders = max(round(bursts * generator.choice([0.1, 0.5, 2])), 1)
+    cycle = senders * load.seconds / bursts
+    length = generator.choice([0.1, 0.3]) * cycle
+    messages = load.rate * load.seconds / bursts  # of a burst, whose number is geometric
+    return senders, {
+        "arrivals": "bursts",
+        "interval": _seconds(-length * math.log(1 - 1 / messages)),
+        "burstLength": _seconds(length),
+        "pause": _seconds(cycle - length),
+    }
+
+
+def _authentication_bursts(generator: random.Random, load: Load) -> Keys:
+    """Devices authenticate in bursts."""
+    devices, arrivals = _draw_bursts(generator, load)
+    return _authentication(generator, load, devices, **arrivals)
+
+
+def _mqtt_bursts(generator: random.Random, load: Load) -> Keys:
+    """Publishers send bursts to a slow broker, or through the broker's window and queue."""
+    keys = generator.choice([_mqtt_broker, _mqtt_window])(generator, load)
+    count, arrivals = _draw_bursts(generator, load)
+    return {**keys, "traffic.publishers": {"count": count, **arrivals}}
+
+
 async def sensor(node: Node, interval: float, is_random: bool) -> None:
     """Sends requests without waiting for replies."""
     await node.sleep(1)
@@ -306,6 +369,7 @@ def _program_rate_limit(generator: random.Random, load: Load) -> Keys:
 OF_TRAFFIC = ("broker", "subscriber1", "publisher1")
 OF_KEYS = ("broker", "device1")
 OF_FABRIC = ("orderer1", "peer*")
+OF_AUTHENTICATION = ("server1", "sensor1")
 OF_PROGRAMS = ("broker", "server1", "sensor1")
 FAMILIES = (
     Family("mqtt-broker", _mqtt_broker, OF_TRAFFIC),
@@ -319,4 +383,8 @@ FAMILIES = (
     Family("program-inbox", _program_inbox, OF_PROGRAMS),
     Family("program-tasks", _program_tasks, OF_PROGRAMS),
     Family("program-rate-limit", _program_rate_limit, OF_PROGRAMS),
+    Family("authentication", _authentication_server, OF_AUTHENTICATION),
+    Family("authentication-storms", _authentication_storms, OF_AUTHENTICATION, arrivals="storms"),
+    Family("authentication-bursts", _authentication_bursts, OF_AUTHENTICATION, (40, 100), "bursts"),
+    Family("mqtt-bursts", _mqtt_bursts, OF_TRAFFIC, (40, 100), "bursts"),
 )

@@ -7,6 +7,7 @@
 #include "ns3/arrival-schedule.h"
 #include "ns3/string.h"
 
+#include <array>
 #include <cmath>
 #include <gtest/gtest.h>
 #include <set>
@@ -92,6 +93,29 @@ TEST(ArrivalSchedule, BurstsSendForTheirShareOfTheTime)
     }
     // A burst has a message at its start, and so half an interval more than its length says.
     EXPECT_NEAR(count / (DAYS * 86400), 60.5 / 300, 0.005);
+}
+
+// A stationary source has its long-run rate in every period, here 60.5 messages in 600 s.
+TEST(ArrivalSchedule, BurstsHaveTheirLongRunRateFromTheStart)
+{
+    constexpr int SENDERS = 5'000;
+    std::array<double, 2> counts{}; // in the first second, and in the first minute
+    for (int sender = 0; sender < SENDERS; ++sender)
+    {
+        const auto schedule = MakeSchedule("bursts", Seconds(1));
+        schedule->AssignStreams(sender);
+        for (Time due = schedule->Next(); due < Minutes(1); due = schedule->Next())
+        {
+            counts[0] += due < Seconds(1) ? 1 : 0;
+            counts[1] += 1;
+        }
+    }
+    // The share of the senders within a burst has a standard error of 0.004.
+    EXPECT_NEAR(counts[0] / SENDERS, 60.5 / 600, 0.012);
+    EXPECT_NEAR(counts[1] / SENDERS / 60, 60.5 / 600, 0.012);
+    EXPECT_NEAR(ArrivalSchedule::GetBurstRate(Seconds(1), Minutes(1), Minutes(9)),
+                60.5 / 600,
+                1e-5);
 }
 
 TEST(ArrivalSchedule, RecordedTimesAreFollowedToTheirEnd)
