@@ -43,7 +43,9 @@ MqttResults::AddBroker(const Ptr<Installation>& installation)
         "inbox",
         name,
         "broker",
-        [broker] { return ResourceLoad{Time(), broker->GetInboxWait()}; },
+        [broker] {
+            return ResourceLoad{Time(), broker->GetInboxWait()};
+        },
         [broker] { return broker->GetTotals().inbox; });
     m_results.load.Watch("outbox", name, "broker", [broker] { return broker->GetOutboxWait(); });
 }

@@ -111,7 +111,7 @@ class LoadRecorder
     {
         std::function<ResourceLoad(std::size_t)> read;
         std::vector<Gauge> gauges;
-        Time since; //!< its last sample
+        Time since;                      //!< its last sample
         std::vector<Counter> counters{}; //!< none, or one for each gauge
     };
 

@@ -21,7 +21,7 @@ from .._base.quantities import by_run
 from .._subjects import flows, periods, trials
 from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables, once
-from . import stability
+from . import backlogs
 from .clusters import Bounds, Clusters, MeanBounds, PercentileBounds, ShareBounds
 from .intervals import BATCHES, PRINTED, Ranks, Spread
 from .samples import share_of, statistic_of
@@ -165,7 +165,7 @@ def of_throughput(value: Value, is_steady: bool, place: tuple[Tables, Flow, int]
     """Return a mean throughput with its spread. @param is_steady whether it omits the warm-up"""
     tables, flow, point = place
     # In a stable flow, what starts also ends, and starts are not bunched by blocks.
-    rates = _rates(place, is_steady, counts_ends=bool(stability.growth_of(*place)))
+    rates = _rates(place, is_steady, counts_ends=backlogs.is_growing(*place))
     if not len(rates) or not value.number > 0:
         return value
     figures = list(value.runs.values()) if len(value.runs) > 1 else rates[0].tolist()

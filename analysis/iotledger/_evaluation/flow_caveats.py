@@ -14,7 +14,7 @@ from .._base.text import amount, percent
 from .._subjects import flows, load, periods, restrictions
 from .._subjects.flows import Flow
 from .._subjects.subject import Tables, once
-from . import stability
+from . import backlogs, stability
 from .intervals import BATCHES
 from .stability import SATURATED
 from .value import Caveat
@@ -41,7 +41,7 @@ def of_overload(
     tables: Tables, flow: Flow, point: int, low: float, high: float
 ) -> Iterator[Caveat]:
     """Yield each sign that a run has not shown the worst, which lies between `low` and `high`."""
-    if stability.growth_of(tables, flow, point):
+    if backlogs.is_growing(tables, flow, point):
         advice = f"A queue of {flow.spoken} is still growing, so a longer run gives worse figures"
         yield Caveat(GROWING, low, high, advice)
     elif use := stability.find_saturated(tables, flow, point):

@@ -60,6 +60,7 @@ FAMILIES = {
     "link": ("sending", "receiving", "trunk", "channel"),
     "disk": ("disk",),
 }
+LINK_QUEUES = (*FAMILIES["link"], "socket", "duty", "radio", "retransmission", "delay")
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
 CLOSE = 0.05  # share of its length by which a span may move to the start of a period
@@ -89,11 +90,7 @@ class Load(Subject):
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Names what was full, where anything was."""
-        full = [
-            (point, found[0])
-            for point, found in of_points(tables).items()
-            if found and found[0].busy >= FULL
-        ]
+        full = [(point, use) for point in tables.runs for use in list_saturated(tables, point)[:1]]
         for point, use in full[:MOST_LINES]:
             place = ", ".join(map(setting, tables.names, tables.values[point]))
             where = f" ({place})" if place else ""
@@ -117,7 +114,7 @@ class Load(Subject):
         ]
         cells = []
         for point, used in found.items():
-            saturated = used[0].name if used[0].busy >= FULL else "none"
+            saturated = next((use.name for use in list_saturated(tables, point)), "none")
             busiest = [_tell(fullest(used, family)) for family in families]
             cells.append([*tables.values[point], saturated, *busiest, _tell_queue(used)])
         busiest_first = sorted(found, key=lambda point: -found[point][0].busy)
@@ -135,7 +132,8 @@ class Load(Subject):
             "Utilization of the busiest core, link and disk, and the longest queueing delay. The "
             "table averages utilization separately during each kind of traffic, such as one "
             "workload round, and shows the highest mean. Warm-up and pauses between rounds are "
-            f"excluded. A resource whose highest mean is at least {percent(FULL)} is saturated. "
+            f"excluded. A resource whose highest mean is at least {percent(FULL)} is saturated if "
+            "work waits for it. "
             f"The table covers all repetitions, and the plots show the first repetition{which}. "
             f"{tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
@@ -345,6 +343,24 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 def of_points(tables: Tables) -> dict[int, list[Use]]:
     """Return the utilizations under steady load by point, for answers, conditions and report."""
     return uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
+
+
+@once
+def list_saturated(tables: Tables, point: int) -> list[Use]:
+    """Return the resources of a point that are nearly always busy, and at which work waits."""
+    full = [use for use in of_points(tables).get(point, []) if use.busy >= FULL]
+    return [use for use in full if use.kind != "throttle" and _keeps_waiting(tables, point, use)]
+
+
+def _keeps_waiting(tables: Tables, point: int, use: Use) -> bool:
+    """Return False if a result shows that no operation has waited for another at a resource."""
+    nodes = tables.nodes[(tables.nodes["point"] == point) & (tables.nodes["role"] == use.role)]
+    if len(nodes) and (nodes["interval_s"] >= nodes["duration_s"]).all():
+        return False  # each node has one operation, whose parts may wait for each other
+    waits = tables.waits[(tables.waits["point"] == point) & (tables.waits["role"] == use.role)]
+    # The work for a resource often waits in a queue of the program in front of it.
+    waits = waits[waits["kind"].isin(LINK_QUEUES) == (use.kind in LINK_QUEUES)]
+    return waits.empty or bool(waits["waited_s"].any())
 
 
 @once

@@ -258,7 +258,7 @@ def _write(
             losses = [] if {figure.label for figure in losses} <= told else losses
             entries = [entry for entry in entries if {figure.label for figure in entry} - told]
     if judgment.overload and not (said and any(check.overload for check in judgment.checks)):
-        said.append(f"It is overloaded: {judgment.overload.reason}.")
+        said.append(f"It is overloaded: {overload_sentences.describe(judgment.overload)}.")
     if broken := failures.find(tables):
         said.append(f"Nothing succeeded: {broken[point]}.")
         stated = list(answer_sentences.write(entries, point).items())[:1]

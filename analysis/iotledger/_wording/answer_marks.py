@@ -19,6 +19,7 @@ from .._evaluation.value import NOTABLE, WIDE
 from .._figures.units import amount
 from .._judging.overload import find_overload
 from .._subjects.tables import Tables
+from . import overload_sentences
 from .answer_sentences import MOST_NAMED, Places
 from .regions import Regions
 
@@ -83,7 +84,7 @@ def _write_notes(texts: Mapping[int, str], tables: Tables, places: Places) -> li
 def tell_overload(tables: Tables, point: int) -> str:
     """Return a sentence, without its full stop, if a longer run may be far worse at a point."""
     if overload := find_overload(tables, point):
-        return f"The design is overloaded: {overload.reason}"
+        return f"The design is overloaded: {overload_sentences.describe(overload)}"
     for flow in evaluator.of(tables).flows.main:
         for caveat in flow_caveats.of_overload(tables, flow, point, 0.0, math.inf):
             return caveat.advice

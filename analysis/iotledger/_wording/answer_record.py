@@ -193,6 +193,7 @@ class Answer:
                     "runs": self.runs.get(point),
                     "marks": list(self.marks.get(point, ())),
                     "chosen": point in self.chosen if self.choice else None,
+                    "overload": _overload_fields(self.judgments.get(point)),
                 }
                 for point, values in self.points.items()
             ],
@@ -213,6 +214,13 @@ class Answer:
 
     def __str__(self) -> str:
         return "\n".join(_lines(self))
+
+
+def _overload_fields(judgment: Judgment | None) -> dict[str, Any] | None:
+    if not judgment or not judgment.overload:
+        return None
+    excess = judgment.overload.excess
+    return {"reason": judgment.overload.reason, "excess": excess if math.isfinite(excess) else None}
 
 
 def _figure_fields(figure: Figure, point: int) -> dict[str, Any]:

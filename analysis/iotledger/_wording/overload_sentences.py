@@ -1,19 +1,45 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The note on a throughput that is below its offered rate, although nothing is overloaded."""
+"""What shows an overload, and the note on a throughput below its offered rate without one."""
 
 from __future__ import annotations
 
+import math
 from typing import Sequence
 
+from .._base.text import digits, percent
 from .._evaluation.answer_figures import Figure
 from .._evaluation.value import NOTABLE
-from .._judging.overload import find_overload, keeps_up
+from .._judging.keeping_up import keeps_up
+from .._judging.overload import Overload, find_overload
 from .._subjects import flows
 from .._subjects.tables import Tables
 from .answer_sentences import as_sentence
 from .regions import Regions
+
+MULTIPLE = 2.0  # the excess from which a factor reads better than a percentage
+
+
+def describe(overload: Overload) -> str:
+    """Return how much more was offered than served, and where that shows."""
+    if overload.is_of_clients or not math.isfinite(overload.excess):
+        return overload.reason
+    return f"{_describe_excess(overload.excess)}, and {overload.reason}"
+
+
+def describe_worst(overloads: Sequence[Overload]) -> str:
+    """Return the highest excess of some points, as the end of a clause about them."""
+    known = [overload.excess for overload in overloads if math.isfinite(overload.excess)]
+    if not known or len(known) < len(overloads):
+        return ""
+    return f" ({'up to ' if len(known) > 1 else ''}{_describe_excess(max(known))})"
+
+
+def _describe_excess(excess: float) -> str:
+    if excess < MULTIPLE:
+        return f"{percent(excess)} more is offered than served"
+    return f"{digits(1 + excess)} times as much is offered as served"
 
 
 def write_notes(tables: Tables, figures: Sequence[Figure], regions: Regions) -> list[str]:

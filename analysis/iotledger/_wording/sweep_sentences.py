@@ -15,7 +15,7 @@ from .._judging.axes import Axis
 from .._judging.gate import Check
 from .._judging.judgment import Judgment, Verdict, having
 from .._subjects.tables import Tables
-from . import verdict
+from . import overload_sentences, verdict
 from .answer_marks import TRY_PRECISION, describe_remedy
 from .answer_sentences import Places, describe_with_failures, find_equals, tell, tell_name
 from .answer_table import UNRELIABLE
@@ -43,8 +43,10 @@ def write(
     saturated = [point for point in judgments if judgments[point].is_saturated]
     ranges = [describe_range(figure, overloaded, regions) for figure in figures]
     clauses = [choice]
+    overloads = [judgment.overload for judgment in judgments.values() if judgment.overload]
+    excess = overload_sentences.describe_worst(overloads)
     if len(overloaded) == len(judgments):
-        clauses.append(regions.locate("it is overloaded", overloaded))
+        clauses.append(regions.locate("it is overloaded", overloaded) + excess)
     if loss:
         clauses.append(describe_range(loss, overloaded, regions))
     if not choice:
@@ -52,7 +54,7 @@ def write(
     if condition:
         clauses.append(describe_verdicts(condition, judgments, regions))
     if 0 < len(overloaded) < len(judgments):
-        clauses.append(f"it is overloaded {regions.where(overloaded)}")
+        clauses.append(f"it is overloaded {regions.where(overloaded)}{excess}")
     clauses = list(filter(None, clauses))
     further = [regions.locate("a resource is saturated", saturated)] if saturated else []
     return clauses + [*further, *ranges[1:]][: max(FEWEST_SENTENCES - len(clauses), 0)]

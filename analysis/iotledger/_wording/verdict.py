@@ -13,7 +13,9 @@ from .._base.text import listed, shortened, tell_interval
 from .._evaluation.value import INFINITE
 from .._judging.gate import Check
 from .._judging.judgment import Judgment, Verdict
+from .._judging.overload import find_overload
 from .._subjects.tables import Tables
+from . import overload_sentences
 from .answer_marks import TRY_PRECISION, describe_remedy, tell_runs
 
 MOST_CLAUSES = 2  # that the sentence names
@@ -74,8 +76,8 @@ def tell(check: Check, tables: Tables, point: int) -> str:
     clause = check.clause
     if check.error:
         return f"{clause.text} was not measured"
-    if check.overload:
-        return f"{check.overload} ({tell_runs(tables, point)})"
+    if check.overload and (overload := find_overload(tables, point)):
+        return f"{overload_sentences.describe(overload)} ({tell_runs(tables, point)})"
     where = ""
     if check.pooled:
         details = [tell_runs(tables, point)]
