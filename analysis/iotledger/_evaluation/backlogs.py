@@ -44,18 +44,16 @@ class _Stretch:
 
 @once
 def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
-    """Return the balance of a flow if it is overloaded, or else that of a sender or subscriber."""
+    """Return the balance of an overloaded flow, or of its sender or subscriber if that is worse."""
     if not is_sustained(tables, flow, point):
         return None
     every = flows.operations(tables, flow, point)
-    is_periodic = flows.patterns(tables, flow, point) == {flows.PERIODIC}
+    stretches = _find_stretches(tables, flow, point)
+    patterns = flows.patterns(tables, flow, point)
+    found = []
     for operations, long_run, nodes in _list_parts(tables, flow, point, every):
-        stretches = _find_stretches(tables, flow, point)
-        count = max(flows.count_messages(tables, flow, point) * len(operations) / len(every), 1)
-        # The maximum of m standard normal variables is about √(2 ln m).
-        chance = math.sqrt((1 + 2 * math.log(nodes)) / count)
-        if is_periodic and nodes == 1:
-            chance = 1 / count
+        count = flows.count_messages(tables, flow, point) * len(operations) / len(every)
+        chance = _find_chance(count, nodes, is_periodic=patterns == {flows.PERIODIC})
         if not _stands(operations, stretches, stability.is_busy(tables, point)):
             operations = operations.where(~operations.is_timed_out & ~operations.is_pending)
             if operations.is_dropped.any():
@@ -63,9 +61,22 @@ def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
         # After the load, a queue may be served faster. During it, too few blocks may have left.
         for is_cut in (True, False):
             curves = [_follow(operations, stretch, is_cut) for stretch in stretches]
-            if (balance := Balance.from_curves(curves, long_run, chance)).is_overloaded:
-                return balance
-    return None
+            balance = Balance.from_curves(curves, long_run, chance, periods.PROGRAM in patterns)
+            if balance.is_overloaded:
+                found.append(balance)
+                break
+    # The worst of many nodes also stands out by chance, so it has to be far worse than the flow.
+    is_far_worse = [balance.excess - balance.chance > 2 * found[0].excess for balance in found]
+    return found[int(np.argmax(is_far_worse))] if found else None
+
+
+def _find_chance(count: float, nodes: float, is_periodic: bool = False) -> float:
+    """Return the standard deviation of a load, as a share. @param count of a node's arrivals
+
+    The highest load of m nodes deviates by about √(2 ln m) times as much.
+    """
+    deviation = 1 / max(count, 1) if is_periodic else 1 / math.sqrt(max(count, 1))
+    return deviation * math.sqrt(1 + 2 * math.log(max(nodes, 1)))
 
 
 def is_growing(tables: Tables, flow: Flow, point: int) -> bool:
@@ -204,25 +215,42 @@ def weigh_queues(tables: Tables, flow: Flow | None, point: int) -> Iterator[tupl
     rows = rows[rows["point"] == point]
     if rows.empty:
         return
-    if flow:
-        stretches = _find_stretches(tables, flow, point)
-        share = stability.find_long_run_share(tables, flow, point)
-        count = flows.count_messages(tables, flow, point)
-        senders = flows.senders(tables, flow, point)
-        rows = rows[~rows["role"].isin(senders.loc[senders["arrivals"] == "bursts", "role"])]
-    else:
-        stretches, share, count = _find_loads(tables, point), 1.0, math.inf
+    stretches = _find_stretches(tables, flow, point) if flow else _find_loads(tables, point)
     if stability.is_disturbed(tables, point):  # no operation tells when a fault's backlog has left
         first = tables.faults.loc[tables.faults["point"] == point, "begin_s"].min()
         stretches = [stretch for stretch in stretches if stretch.end <= first]
-    for (kind, _), samples in rows.groupby(["kind", "role"]) if stretches else ():
+    for (kind, role), samples in rows.groupby(["kind", "role"]) if stretches else ():
         items = samples["departures"].fillna(0).astype(float).sum()
         curves = [_sample(samples, stretch, kind, items > 0) for stretch in stretches]
-        offered = Balance.from_curves(curves, math.inf, 0.0).offered
-        balance = Balance.from_curves(curves, share * offered, 1 / math.sqrt(items or count))
+        long_run = _find_long_run_work(tables, flow, point, curves) if flow else math.inf
+        count = items or (flows.count_messages(tables, flow, point) if flow else math.inf)
+        chance = _find_chance_of_role(tables, point, role, count)
+        balance = Balance.from_curves(curves, long_run, chance, tables.has_devices)
         if balance.is_overloaded:
             worst = samples.loc[samples["wait_s"].idxmax()]
             yield load.NAMES[kind].format(worst["queue"] or worst["node"]), balance
+
+
+def _find_chance_of_role(tables: Tables, point: int, role: str, count: float) -> float:
+    """Return the chance of the busiest node of a role. Senders divide the `count` among them."""
+    nodes = tables.nodes[(tables.nodes["point"] == point) & (tables.nodes["role"] == role)]
+    if (nodes["arrivals"] == "bursts").any():
+        return math.inf  # only `weigh_flow` knows the long-run rate of one sender
+    senders = nodes.loc[nodes["arrivals"] != "", "count"].sum()
+    return _find_chance(count / max(senders, 1), nodes["count"].sum())
+
+
+def _find_long_run_work(tables: Tables, flow: Flow, point: int, curves: list[Curve]) -> float:
+    """Return the work per second that a queue gets if a flow arrives at its long-run rate."""
+    operations = flows.operations(tables, flow, point)
+    work = meanwhile = 0.0
+    for curve in [curve for curve in curves if len(curve.arrived)]:
+        first, last = curve.arrived_by[[0, -1]]
+        work += curve.arrived[-1] - curve.arrived[0]
+        meanwhile += np.mean((first < operations.begins) & (operations.begins <= last))
+    # A storm may have been sent at one instant, before any of it reached the queue.
+    messages = flows.count_messages(tables, flow, point) * (meanwhile / len(curves) or 1.0)
+    return stability.find_long_run_rate(tables, flow, point) * work / messages
 
 
 @once
@@ -259,7 +287,7 @@ def _sample(rows: pd.DataFrame, stretch: _Stretch, kind: str, has_items: bool) -
 
 
 def weigh_demand(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, Balance]]:
-    """Yield the busiest resource, if the work that a flow has brought it exceeds its duration.
+    """Yield each resource to which a flow has brought more work than fits into its duration.
 
     This is the utilization law. It needs no batches, and so also covers a round of a few blocks.
     With n arrivals from the rarest senders, the load has a standard deviation of 1 / √n.
@@ -283,10 +311,11 @@ def weigh_demand(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, 
     overlaps = ends.clip(upper=rows["time_s"]) - rows["begin"].clip(lower=rows["begin_s"])
     rows = rows.assign(added=rows["added"].clip(upper=overlaps))[overlaps > 0]
     totals = rows.groupby(["kind", "role"]).agg({"added": "sum", "top_node": "last"})
-    for (kind, _), busy, node in totals.nlargest(1, "added").itertuples(name=None):
-        long_run = stability.find_long_run_rate(tables, flow, point)
-        rate = min(flows.count_messages(tables, flow, point) / (duration * runs), long_run)
-        balance = Balance(busy * rate / flows.count_messages(tables, flow, point), 1, 1, chance)
+    messages = flows.count_messages(tables, flow, point)
+    rate = min(messages / (duration * runs), stability.find_long_run_rate(tables, flow, point))
+    for (kind, role), busy, node in totals.itertuples(name=None):
+        of_role = _find_chance_of_role(tables, point, role, messages)
+        balance = Balance(rate * busy / messages, 1.0, 1.0, max(chance, of_role))
         if balance.is_overloaded:
             yield load.NAMES[kind].format(node), balance
 

@@ -20,6 +20,7 @@ from numpy.typing import NDArray
 from .intervals import BATCHES
 
 SMALLEST_EXCESS = 0.001  # Without chance, any drift of a latency would count. Our choice.
+LATER = BATCHES // 2
 
 Numbers = NDArray[np.float64]
 
@@ -56,11 +57,15 @@ class Balance:
     shed: float = 0.0  # the share of the arrivals that the last batch has shed
 
     @classmethod
-    def from_curves(cls, curves: Sequence[Curve], long_run: float, chance: float) -> Balance:
+    def from_curves(
+        cls, curves: Sequence[Curve], long_run: float, chance: float, may_slow_down: bool = False
+    ) -> Balance:
         """Return the balance of all runs. It is empty if none has an observation for each batch.
 
         @param long_run the rate that arrives in the long run. No more than that counts as offered,
             however much a storm or a burst has brought
+        @param may_slow_down whether senders may wait for answers, as programs do. Then no more
+            counts as offered than arrives in the later half of the batches
         """
         rises = [curve.divide() for curve in curves if len(curve.arrived) >= BATCHES]
         if not rises:
@@ -68,8 +73,11 @@ class Balance:
         arrived, arriving, leaving, shed, paused = np.sum(rises, axis=0)
         served, serving = arrived - shed, np.maximum(leaving - paused, 0.0)
         with np.errstate(all="ignore"):  # a storm arrives at once, and a block leaves at once
+            offered = [long_run, arrived.sum() / arriving.sum()]
+            if may_slow_down:
+                offered.append(arrived[LATER:].sum() / arriving[LATER:].sum())
             return cls(
-                offered=float(np.fmin(arrived.sum() / arriving.sum(), long_run)),
+                offered=float(np.fmin.reduce(offered)),
                 served=float(served.sum() / serving.sum()),
                 most_served=float(np.fmax.reduce(served / serving)),
                 chance=chance,

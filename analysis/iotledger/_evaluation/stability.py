@@ -42,15 +42,13 @@ def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
     return flows.count_messages(tables, flow, point) / seconds if seconds > 0 else math.inf
 
 
-def find_long_run_share(tables: Tables, flow: Flow, point: int) -> float:
-    """Return a flow's long-run rate over the rate at which it arrived, but at most 1."""
+def _is_storm(tables: Tables, flow: Flow, point: int) -> bool:
+    """Return whether a periodic flow arrived too fast to saturate anything in the long run."""
     runs = set(flows.operations(tables, flow, point).runs.tolist())
     times = [flows.period_of(tables, flow, point, run) for run in runs]
-    expected = find_long_run_rate(tables, flow, point) * sum(
-        time.last - time.first for time in times
-    )
-    share = expected / max(flows.count_messages(tables, flow, point) - len(runs), 1)
-    return share if share < 1 else 1.0
+    span = sum(time.last - time.first for time in times)
+    gaps = flows.count_messages(tables, flow, point) - len(runs)
+    return find_long_run_rate(tables, flow, point) * span < load.FULL * gaps
 
 
 @once
@@ -68,5 +66,5 @@ def find_saturated(tables: Tables, flow: Flow, point: int) -> load.Use | None:
         return None
     lowest = load.FULL if flows.RANDOM in patterns else SATURATED
     least = max(1 - Z_995 / math.sqrt(count / len(tables.runs[point])), lowest)
-    is_storm = flows.RANDOM not in patterns and find_long_run_share(tables, flow, point) < load.FULL
+    is_storm = flows.RANDOM not in patterns and _is_storm(tables, flow, point)
     return uses[0] if uses[0].busy >= least and not is_storm else None

@@ -69,11 +69,11 @@ def _find_signs(tables: Tables, flow: Flow, point: int) -> Iterator[Overload]:
     balance = backlogs.weigh_flow(*place)
     if balance and balance.growth:
         yield _from_balance(f"a queue of {flow.spoken}", balance)
-    queues = [_from_queue(*queue) for queue in backlogs.weigh_queues(*place)]
+    weighed = [*backlogs.weigh_queues(*place), *backlogs.weigh_demand(*place)]
+    queues = [_from_queue(*queue) for queue in weighed]
     yield from sorted(queues, key=lambda queue: -queue.growth)
     if balance:
         yield _from_balance(f"a queue of {flow.spoken}", balance)
-    yield from (_from_queue(*queue) for queue in backlogs.weigh_demand(*place))
     if clients := backlogs.weigh_clients(*place):
         sent = percent(clients.served / clients.offered)
         reason = f"the clients of {flow.spoken} send only {sent} of their rate"
