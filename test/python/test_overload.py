@@ -1,7 +1,10 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A point is overloaded if a queue grows, or stays full and sheds work, and for no other reason."""
+"""A point is overloaded if more work keeps arriving than is served, and for no other reason."""
+
+import asyncio
+import contextlib
 
 import pytest
 
@@ -119,6 +122,57 @@ def test_the_share_that_is_shed_leaves_out_the_time_in_which_the_queue_fills(que
     found = overload_of({**window(40, queue), "traffic.duration": "10s"})
 
     assert float(found.reason.split()[-2]) == pytest.approx(50, abs=1.5)
+
+
+@pytest.mark.parametrize("queue", [5, 1000])
+def test_the_answer_says_how_much_more_was_offered_than_served(queue):
+    """The window serves 20 of 30 per second, whether its queue sheds or grows."""
+    answer = il.run({**MESSAGES, **window(30, queue)}).answer
+
+    excess = answer.to_dict()["points"][0]["overload"]["excess"]
+    assert excess == pytest.approx(0.5, abs=0.01)
+    assert f"{100 * excess:.3g} % more is offered than served" in answer.sentences[0]
+
+
+def test_one_slow_subscriber_is_not_diluted_by_the_others():
+    scenario = {**window(30, 1000), "traffic.subscribers.count": 20, "traffic.duration": "5s"}
+    scenario["network.link.delay"] = "1ms"
+
+    assert overload_of(scenario).excess == pytest.approx(0.5, abs=0.1)
+
+
+def test_the_busiest_of_many_links_is_not_overloaded_by_chance():
+    """Each link takes about 1 s for a message, and gets one in 1.43 s on average."""
+    group = {"count": 300, "interval": "1.43s", "arrivals": "poisson", "payload": "1150B"}
+    links = {"link.rate": "10kbps", "links": [{"nodes": "subscriber1", "rate": "1Gbps"}]}
+    scenario = {"traffic": {"duration": "20s", "publishers": group}}
+
+    assert not overload_of({**scenario, **{f"network.{key}": links[key] for key in links}})
+
+
+async def dispatcher(node):
+    queue = node.queue(20)
+
+    async def work():
+        while True:
+            await queue.get()
+            await node.sleep(0.02)
+
+    node.spawn(work())
+    await node.subscribe("request")
+    while await node.receive():
+        with contextlib.suppress(asyncio.QueueFull):
+            queue.put_nowait(1)
+
+
+def test_a_queue_inside_a_program_sheds_what_exceeds_its_capacity():
+    def dispatching(rate):
+        return {**programs(rate), "devices.server": {"program": dispatcher}}
+
+    found = overload_of(dispatching(100))
+
+    assert found.excess == pytest.approx(1, abs=0.2) and not found.growth
+    assert not overload_of(dispatching(35))
 
 
 def test_a_short_queue_that_overflows_by_chance_is_no_overload():

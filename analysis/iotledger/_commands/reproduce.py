@@ -78,7 +78,7 @@ def add_parser(commands: Commands) -> None:
         type=_to_seeds,
         help="for 'reproduce theory': the draws, each of which has run numbers and parameters of "
         "its own, and takes minutes (default: 101-102); for 'reproduce overload': the draws, of "
-        "33 short runs each (default: 201-210)",
+        "45 short runs each (default: 201-210)",
     )
     reproduce.add_argument(
         "--only",

@@ -1,12 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The recorded arrivals and departures of a point, as a balance for each flow and each queue."""
+"""Applies `flow_balance` to the recorded arrivals and departures of each flow and each queue."""
 
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
 from typing import Iterator
 
 import numpy as np
@@ -17,117 +16,79 @@ from .._subjects import flows, load, periods
 from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables, once
 from . import stability
-from .flow_balance import Balance, Curve
+from .flow_balance import Balance, Curve, find_chance, weigh
 from .intervals import BATCHES
-from .stability import Z_995
+from .stability import Spans
 
-# What random arrivals at 70 % load lose to a server with one waiting place (M/D/1/2: 16.4 %), as a
-# share of what it serves.
+# The excess that random arrivals at 70 % load lose with one waiting place (M/D/1/2: 16.4 % lost).
 CHANCE_LOSS = 1 / 5
 # A queue stands if its shortest wait is this many times the idle one, and within this factor of the
 # median. Our choice.
 STANDING = 2
 PAUSE = 5  # mean gaps between arrivals. Of the gaps of a Poisson process, 0.7 % are longer.
-RESOURCES = ("cpu", "thread", "disk", "sending", "receiving", "trunk")  # kinds of load.csv
-# The kinds whose work need not belong to an operation of a flow, as in a program's inbox.
-SAMPLED_QUEUES = (*RESOURCES, "gossip-cpu", "inbox", "unread", "throttle")
-
-
-@dataclass(frozen=True)
-class _Stretch:
-    """The time in which a load is examined in one run [s]."""
-
-    run: int
-    begin: float
-    end: float
+# The kinds of load.csv whose work need not belong to a flow. A resource has the wait of the next
+# arrival, and a queue that of the last departure.
+RESOURCES = ("cpu", "thread", "disk", "sending", "receiving", "trunk", "gossip-cpu")
+QUEUES = ("inbox", "unread", "throttle")
 
 
 @once
 def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
-    """Return the balance of an overloaded flow, or of its sender or subscriber if that is worse."""
-    if not is_sustained(tables, flow, point):
+    """Return the overload of a flow, or of the sender or subscriber that waits longest."""
+    if not stability.is_sustained(tables, flow, point):
         return None
     every = flows.operations(tables, flow, point)
-    stretches = _find_stretches(tables, flow, point)
-    patterns = flows.patterns(tables, flow, point)
-    found = []
-    for operations, long_run, nodes in _list_parts(tables, flow, point, every):
-        count = flows.count_messages(tables, flow, point) * len(operations) / len(every)
-        chance = _find_chance(count, nodes, is_periodic=patterns == {flows.PERIODIC})
-        if not _stands(operations, stretches, stability.is_busy(tables, point)):
-            operations = operations.where(~operations.is_timed_out & ~operations.is_pending)
-            if operations.is_dropped.any():
-                chance = max(chance, CHANCE_LOSS)
-        # After the load, a queue may be served faster. During it, too few blocks may have left.
-        for is_cut in (True, False):
-            curves = [_follow(operations, stretch, is_cut) for stretch in stretches]
-            balance = Balance.from_curves(curves, long_run, chance, periods.PROGRAM in patterns)
-            if balance.is_overloaded:
-                found.append(balance)
-                break
-    # The worst of many nodes also stands out by chance, so it has to be far worse than the flow.
-    is_far_worse = [balance.excess - balance.chance > 2 * found[0].excess for balance in found]
-    return found[int(np.argmax(is_far_worse))] if found else None
-
-
-def _find_chance(count: float, nodes: float, is_periodic: bool = False) -> float:
-    """Return the standard deviation of a load, as a share. @param count of a node's arrivals
-
-    The highest load of m nodes deviates by about √(2 ln m) times as much.
-    """
-    deviation = 1 / max(count, 1) if is_periodic else 1 / math.sqrt(max(count, 1))
-    return deviation * math.sqrt(1 + 2 * math.log(max(nodes, 1)))
-
-
-def is_growing(tables: Tables, flow: Flow, point: int) -> bool:
-    """Return whether the wait of a flow's operations keeps growing."""
-    balance = weigh_flow(tables, flow, point)
-    return bool(balance and balance.growth)
-
-
-def is_sustained(tables: Tables, flow: Flow, point: int) -> bool:
-    """Return whether a flow keeps arriving at a rate: it is no closed loop, ramp or recording."""
-    others = {flows.CLOSED, flows.CHANGING, flows.RECORDED}
-    has_operations = len(flows.operations(tables, flow, point)) > 0
-    return has_operations and others.isdisjoint(flows.patterns(tables, flow, point))
-
-
-def _list_parts(
-    tables: Tables, flow: Flow, point: int, every: Operations
-) -> Iterator[tuple[Operations, float, int]]:
-    """Yield a flow, and then the operations of the sender and the subscriber that wait longest.
-
-    Each comes with its long-run rate [1/s], and with the number of nodes that it was chosen from.
-    """
     copies = len(every) / flows.count_messages(tables, flow, point)
     long_run = stability.find_long_run_rate(tables, flow, point) * copies
-    yield every, long_run, 1
-    activity = flow.activity
-    sender = activity.sender or activity.whom
-    is_late = every.is_dropped | every.is_timed_out
-    waits = np.where(np.isfinite(every.latencies), every.latencies, is_late * np.ptp(every.begins))
-    for column in filter(None, (sender, activity.subscriber)):
-        names = tables.rows(activity)[column].iloc[every.positions]
+    found = [_weigh_part(tables, flow, point, every, long_run, 1)]
+    sender = flow.activity.sender or flow.activity.whom
+    waits = np.minimum(every.latencies, np.ptp(every.begins))
+    for column in filter(None, (sender, flow.activity.subscriber)):
+        names = tables.rows(flow.activity)[column].iloc[every.positions]
         nodes = label_rows(names)
-        totals = np.bincount(nodes, waits)
-        is_worst = nodes == totals.argmax()
+        is_worst = nodes == np.bincount(nodes, waits).argmax()
         if 2 * BATCHES <= is_worst.sum() < len(every):
             row = pd.DataFrame({"point": [point], "node": [names.iloc[is_worst.argmax()]]})
             rate = tables.of_nodes(row, "arrivals_per_s")[0] if column == sender else math.nan
-            yield every[is_worst], float(np.fmin(rate * copies, long_run)), len(totals)
+            rate = np.fmin(rate * copies, long_run)
+            found.append(_weigh_part(tables, flow, point, every[is_worst], rate, nodes.max() + 1))
+    # A node has the less precise figure, which stands only if the flow dilutes it.
+    balances = list(filter(None, found))
+    diluted = [balance for balance in balances if balance.excess > 3 * balances[0].excess]
+    return next(iter(diluted + balances), None)
+
+
+def _weigh_part(
+    tables: Tables, flow: Flow, point: int, part: Operations, long_run: float, nodes: int
+) -> Balance | None:
+    """@param nodes among which the part's node is the worst"""
+    patterns = flows.patterns(tables, flow, point)
+    share = len(part) / len(flows.operations(tables, flow, point))
+    count = flows.count_messages(tables, flow, point) * share
+    chance = find_chance(count, nodes, is_periodic=patterns == {flows.PERIODIC})
+    stretches = _find_stretches(tables, flow, point)
+    if not _stands(part, stretches, stability.is_busy(tables, point)):
+        # A timeout may be too short for any load, and a short queue overflows by chance.
+        part = part.where(~part.is_timed_out & ~part.is_pending)
+        chance = max(chance, CHANCE_LOSS) if part.is_dropped.any() else chance
+    curves = {run: _follow(part, run, *stretch) for run, stretch in stretches.items()}
+    # After the load, a queue may be served faster. During it, too few blocks may have left.
+    cut = [curve[:, curve[2] <= stretches[run][1]] for run, curve in curves.items()]
+    rule = (long_run, chance, periods.PROGRAM in patterns)
+    return weigh(cut, *rule) or weigh(list(curves.values()), *rule)
 
 
 @once
-def _find_stretches(tables: Tables, flow: Flow, point: int) -> list[_Stretch]:
+def _find_stretches(tables: Tables, flow: Flow, point: int) -> Spans:
     """Return the longest time after the warm-up of each run that no fault disturbs."""
     every = flows.operations(tables, flow, point)
-    found = []
+    found = {}
     for (run,), in_run in places(every.runs).items():
         period = flows.period_of(tables, flow, point, run)
         stretches = _avoid_faults(tables, point, run, every[in_run], period.warm, period.last)
         begin, end = max(stretches, key=lambda stretch: stretch[1] - stretch[0])
         if end - begin >= (period.last - period.warm) / BATCHES:
-            found.append(_Stretch(run, begin, end))
+            found[run] = (begin, end)
     return found
 
 
@@ -153,16 +114,12 @@ def _avoid_faults(
     yield begin, end
 
 
-def _stands(operations: Operations, stretches: list[_Stretch], is_busy: bool) -> bool:
-    """Return whether all of the last operations had to wait. Otherwise a loss has other causes.
-
-    A timeout may be too short for any load, and a short queue overflows by chance.
-    """
+def _stands(operations: Operations, stretches: Spans, is_busy: bool) -> bool:
+    """Return whether all operations of the last two batches had to wait."""
     is_last = np.zeros(len(operations), dtype=bool)
-    for stretch in stretches:
-        begin = stretch.end - 2 * (stretch.end - stretch.begin) / BATCHES
-        is_within = (begin <= operations.begins) & (operations.begins <= stretch.end)
-        is_last |= is_within & (operations.runs == stretch.run)
+    for run, (begin, end) in stretches.items():
+        is_late = operations.begins >= end - 2 * (end - begin) / BATCHES
+        is_last |= (operations.runs == run) & is_late & (operations.begins <= end)
     is_answered = ~operations.is_pending & np.isfinite(operations.latencies)
     latencies = operations.latencies[is_answered & is_last]
     if not len(latencies):  # the wait has outgrown the timeout, or the rest of the run
@@ -171,165 +128,103 @@ def _stands(operations: Operations, stretches: list[_Stretch], is_busy: bool) ->
     return bool(latencies.min() > max(STANDING * idle, np.median(latencies) / STANDING))
 
 
-def _follow(operations: Operations, stretch: _Stretch, is_cut: bool) -> Curve:
-    """Return an observation for each operation that has left. @param is_cut at the load's end"""
+def _follow(operations: Operations, run: int, begin: float, end: float) -> Curve:
+    """Return an observation for each operation that has left. One that was lost is no work."""
     is_shed = operations.is_dropped | operations.is_timed_out
-    is_work = np.isfinite(operations.latencies) | is_shed  # a lost one is none
-    is_work &= (operations.runs == stretch.run) & (operations.begins <= stretch.end)
+    is_work = np.isfinite(operations.latencies) | is_shed
+    is_work &= (operations.runs == run) & (operations.begins <= end)
     ends = np.where(operations.is_pending, math.inf, operations.ends)[is_work]
     order = np.argsort(ends)
     begins, ends = np.sort(operations.begins[is_work]), ends[order]
     gaps = begins - np.concatenate([begins[:1], ends[:-1]])
-    is_pause = gaps * len(gaps) > PAUSE * (begins[-1:] - begins[:1])
-    is_kept = (ends >= stretch.begin) & (ends <= stretch.end if is_cut else np.isfinite(ends))
-    shed, paused = np.cumsum(is_shed[is_work][order]), np.cumsum(np.where(is_pause, gaps, 0.0))
-    fields = (np.arange(len(ends)), begins, ends, shed, paused)
-    return Curve(*(field[is_kept].astype(float) for field in fields))
+    pauses = np.where(gaps * len(gaps) > PAUSE * (begins[-1:] - begins[:1]), gaps, 0.0)
+    rows = [np.arange(len(ends)), begins, ends, is_shed[is_work][order].cumsum(), pauses.cumsum()]
+    return np.array(rows)[:, (begin <= ends) & np.isfinite(ends)]
 
 
 def weigh_clients(tables: Tables, flow: Flow, point: int) -> Balance | None:
-    """Return the balance of a round's clients, if they fall behind the rate that it asks for."""
+    """Return the overload of a round's clients, at which transactions arrive when they are due."""
     if not flows.round_of(tables, flow, point) or stability.is_disturbed(tables, point):
         return None
-    rows = tables.caliper
-    asked = rows.loc[(rows["point"] == point) & (rows["Name"] == flow.group), "Asked Rate (TPS)"]
-    rate = asked.mean() * tables.shares.get(flow.activity.name, 1.0)
-    if not rate > 0:
-        return None
+    rows = tables.caliper[tables.caliper["point"] == point]
+    asked = rows.loc[rows["Name"] == flow.group, "Asked Rate (TPS)"].astype(float).mean()
     operations = flows.operations(tables, flow, point)
     curves = []
-    for in_run in places(operations.runs).values():
-        sent = np.sort(operations.begins[in_run])
-        due = np.arange(len(sent), dtype=float)
-        curves.append(Curve(due, due / rate, sent, 0 * due, 0 * due))
-    balance = Balance.from_curves(curves, rate, Z_995 / math.sqrt(len(operations)))
-    return balance if balance.is_overloaded else None
+    for in_run in places(operations.runs).values() if asked > 0 else ():
+        due = np.arange(len(operations.runs[in_run])) / tables.shares.get(flow.activity.name, 1.0)
+        zeros = np.zeros(len(due))
+        curves.append(
+            np.array([due, due / asked, np.sort(operations.begins[in_run]), zeros, zeros])
+        )
+    return weigh(curves, asked, stability.Z_995 * find_chance(len(operations)), adapts=False)
 
 
-def weigh_queues(tables: Tables, flow: Flow | None, point: int) -> Iterator[tuple[str, Balance]]:
-    """Yield the name and the balance of each queue of load.csv that is overloaded during a flow.
-
-    @param flow None: during the load of a point that has no flow, such as one without subscribers
-    """
-    rows = _find_long_queues(tables)
-    rows = rows[rows["point"] == point]
-    if rows.empty:
+def weigh_queues(tables: Tables, point: int) -> Iterator[tuple[str, Balance]]:
+    """Yield the name and the overload of the queues of load.csv, after the last warm-up."""
+    rows = tables.load[tables.load["point"] == point]
+    is_long = (rows["wait_s"] > rows["time_s"] - rows["begin_s"]) | (rows["drops"].fillna(0) > 0)
+    if not (kinds := set(rows.loc[is_long, "kind"]) & {*RESOURCES, *QUEUES}):
         return
-    stretches = _find_stretches(tables, flow, point) if flow else _find_loads(tables, point)
+    nodes = tables.nodes[tables.nodes["point"] == point]
+    warm_ups = nodes["warm_up_s"].fillna(periods.WARM_UP * nodes["duration_s"])
+    begins = load.with_increments(rows).groupby("run")["since_s"].transform("max")
+    ends = begins + (nodes["duration_s"] - warm_ups).max()
     if stability.is_disturbed(tables, point):  # no operation tells when a fault's backlog has left
-        first = tables.faults.loc[tables.faults["point"] == point, "begin_s"].min()
-        stretches = [stretch for stretch in stretches if stretch.end <= first]
-    for (kind, role), samples in rows.groupby(["kind", "role"]) if stretches else ():
-        items = samples["departures"].fillna(0).astype(float).sum()
-        curves = [_sample(samples, stretch, kind, items > 0) for stretch in stretches]
-        long_run = _find_long_run_work(tables, flow, point, curves) if flow else math.inf
-        count = items or (flows.count_messages(tables, flow, point) if flow else math.inf)
-        chance = _find_chance_of_role(tables, point, role, count)
-        balance = Balance.from_curves(curves, long_run, chance, tables.has_devices)
-        if balance.is_overloaded:
+        faults = tables.faults[tables.faults["point"] == point]
+        ends = ends.where(ends <= faults["begin_s"].min())
+    rows = rows[rows["kind"].isin(kinds) & rows["time_s"].between(begins, ends)]
+    # Only `weigh_flow` knows the long-run rate of one sender of bursts.
+    rows = rows[~rows["role"].isin(nodes.loc[nodes["arrivals"] == "bursts", "role"])]
+    for (kind, role), samples in rows.groupby(["kind", "role"]):
+        items = samples["departures"].fillna(0).sum()
+        curves = {run: _sample(of_run, kind, items > 0) for run, of_run in samples.groupby("run")}
+        spans = {run: (curve[1, 0], curve[1, -1]) for run, curve in curves.items()}
+        rate, messages = stability.measure_load(tables, point, spans)
+        long_run = rate * float(sum(np.ptp(curve[0]) for curve in curves.values())) / messages
+        of_role = nodes[nodes["role"] == role]
+        senders = of_role.loc[of_role["pattern"] == flows.RANDOM, "count"].sum()
+        chance = find_chance(items or messages / max(senders, 1), of_role["count"].sum())
+        if balance := weigh(list(curves.values()), long_run, chance, tables.has_devices):
             worst = samples.loc[samples["wait_s"].idxmax()]
             yield load.NAMES[kind].format(worst["queue"] or worst["node"]), balance
 
 
-def _find_chance_of_role(tables: Tables, point: int, role: str, count: float) -> float:
-    """Return the chance of the busiest node of a role. Senders divide the `count` among them."""
-    nodes = tables.nodes[(tables.nodes["point"] == point) & (tables.nodes["role"] == role)]
-    if (nodes["arrivals"] == "bursts").any():
-        return math.inf  # only `weigh_flow` knows the long-run rate of one sender
-    senders = nodes.loc[nodes["arrivals"] != "", "count"].sum()
-    return _find_chance(count / max(senders, 1), nodes["count"].sum())
-
-
-def _find_long_run_work(tables: Tables, flow: Flow, point: int, curves: list[Curve]) -> float:
-    """Return the work per second that a queue gets if a flow arrives at its long-run rate."""
-    operations = flows.operations(tables, flow, point)
-    work = meanwhile = 0.0
-    for curve in [curve for curve in curves if len(curve.arrived)]:
-        first, last = curve.arrived_by[[0, -1]]
-        work += curve.arrived[-1] - curve.arrived[0]
-        meanwhile += np.mean((first < operations.begins) & (operations.begins <= last))
-    # A storm may have been sent at one instant, before any of it reached the queue.
-    messages = flows.count_messages(tables, flow, point) * (meanwhile / len(curves) or 1.0)
-    return stability.find_long_run_rate(tables, flow, point) * work / messages
-
-
-@once
-def _find_long_queues(tables: Tables) -> pd.DataFrame:
-    """Return the samples of the queues that dropped work, or in which it outwaited a sample."""
-    rows = tables.load[tables.load["kind"].isin(SAMPLED_QUEUES)]
-    is_long = (rows["wait_s"] > rows["time_s"] - rows["begin_s"]) | (rows["drops"].fillna(0) > 0)
-    queues = [rows["point"], rows["kind"], rows["role"]]
-    return rows[is_long.astype(bool).groupby(queues).transform("any").astype(bool)]
-
-
-def _find_loads(tables: Tables, point: int) -> list[_Stretch]:
-    """Return each run's last period, which follows the warm-up."""
-    nodes = tables.nodes[tables.nodes["point"] == point]
-    warm_ups = nodes["warm_up_s"].fillna(periods.WARM_UP * nodes["duration_s"])
-    length = (nodes["duration_s"] - warm_ups).max()
-    rows = load.with_increments(tables.load[tables.load["point"] == point])
-    begins = rows.groupby("run")["since_s"].max().to_dict()
-    return [_Stretch(run, begin, begin + length) for run, begin in begins.items()]
-
-
-def _sample(rows: pd.DataFrame, stretch: _Stretch, kind: str, has_items: bool) -> Curve:
+def _sample(rows: pd.DataFrame, kind: str, has_items: bool) -> Curve:
     """Return an observation for each sample. Without items, work is in seconds of arrivals."""
-    rows = rows[(rows["run"] == stretch.run) & rows["time_s"].between(stretch.begin, stretch.end)]
     columns = ["begin_s", "time_s", "wait_s", "busy", "departures", "drops"]
     begins, times, waits, busy, departures, drops = rows[columns].fillna(0).to_numpy(float).T
-    is_ahead = kind in (*RESOURCES, "gossip-cpu")  # its wait is that of the next arrival
-    arrived_by = times if is_ahead else times - waits
+    arrived_by = times if kind in RESOURCES else times - waits
     arrived = np.cumsum(departures + drops) if has_items else arrived_by
-    working = np.where(waits > 0, 1.0, busy) * (times - begins)
-    return Curve(
-        arrived, arrived_by, arrived_by + waits, np.cumsum(drops), times - working.cumsum()
-    )
+    pauses = times - np.cumsum(np.where(waits > 0, 1.0, busy) * (times - begins))
+    return np.array([arrived, arrived_by, arrived_by + waits, np.cumsum(drops), pauses])
 
 
-def weigh_demand(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, Balance]]:
-    """Yield each resource to which a flow has brought more work than fits into its duration.
+def weigh_work(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, Balance]]:
+    """Yield the resources to which a flow has brought more work than fits into its time.
 
-    This is the utilization law. It needs no batches, and so also covers a round of a few blocks.
-    With n arrivals from the rarest senders, the load has a standard deviation of 1 / √n.
+    This weighs a whole run as one batch, for a round that has too few blocks for `weigh_flow`.
     """
-    runs = len(_find_stretches(tables, flow, point))
-    duration, arrivals = _measure_load(tables, flow, point)
-    operations = flows.operations(tables, flow, point)
-    successes = operations.where(operations.is_good)
-    if not arrivals * runs * len(successes) > 0:
-        return
-    times = pd.DataFrame({"run": successes.runs, "begin": successes.begins, "end": successes.ends})
-    spans = times.groupby("run").agg({"begin": "min", "end": "max"})
-    chance = Z_995 / math.sqrt(arrivals * runs)
-    if (spans["end"] - spans["begin"]).sum() <= (1 + chance) * duration * runs:
+    times = flow.activity.periods(tables)
+    times = times[(times["point"] == point) & (times["flow"] == flow.group)].set_index("run")
+    messages = flows.count_messages(tables, flow, point)
+    seconds = max(
+        (times["last"] - times["first"]).sum(),
+        messages / stability.find_long_run_rate(tables, flow, point),
+    )
+    nodes = tables.nodes[tables.nodes["point"] == point]
+    rarest = (nodes["count"] * seconds / nodes["cycle_s"]).min()
+    chance = stability.Z_995 * find_chance(np.fmin(rarest, messages))
+    if not (times["done"] - times["first"]).sum() > seconds * (1 + chance) > 0:
         return
     rows = tables.load[(tables.load["point"] == point) & tables.load["kind"].isin(RESOURCES)]
-    rows = load.with_increments(rows).join(spans, on="run")
+    rows = load.with_increments(rows).join(times[["first", "last", "done"]], on="run")
     # After the load, only a resource that is fully busy is working off a queue.
     is_full = rows["added"] >= load.FULL * (rows["time_s"] - rows["begin_s"])
-    ends = rows["end"].where(is_full, rows["begin"] + duration)
-    overlaps = ends.clip(upper=rows["time_s"]) - rows["begin"].clip(lower=rows["begin_s"])
+    ends = rows["done"].where(is_full, rows["last"]).clip(upper=rows["time_s"])
+    overlaps = ends - rows["first"].clip(lower=rows["begin_s"])
     rows = rows.assign(added=rows["added"].clip(upper=overlaps))[overlaps > 0]
     totals = rows.groupby(["kind", "role"]).agg({"added": "sum", "top_node": "last"})
-    messages = flows.count_messages(tables, flow, point)
-    rate = min(messages / (duration * runs), stability.find_long_run_rate(tables, flow, point))
-    for (kind, role), busy, node in totals.itertuples(name=None):
-        of_role = _find_chance_of_role(tables, point, role, messages)
-        balance = Balance(rate * busy / messages, 1.0, 1.0, max(chance, of_role))
-        if balance.is_overloaded:
-            yield load.NAMES[kind].format(node), balance
-
-
-def _measure_load(tables: Tables, flow: Flow, point: int) -> tuple[float, float]:
-    """Return a flow's duration [s] and the arrivals of the rarest senders in a run, or NaN."""
-    if not flows.round_of(tables, flow, point):
-        duration, _ = periods.load_of(tables, point, flow.activity.senders(tables, flow.group))
-        nodes = tables.nodes[tables.nodes["point"] == point]
-        return duration, (nodes["count"] * duration / nodes["cycle_s"]).min()
-    if not (rates := flows.offered_rates(tables, flow, point)):
-        return math.nan, math.nan
-    arrivals = flows.count_messages(tables, flow, point) / len(rates)
-    times = {run: flows.period_of(tables, flow, point, run) for run in rates}
-    # Clients that fall behind their rate send for longer.
-    durations = [max(arrivals / rates[run], time.last - time.first) for run, time in times.items()]
-    return float(np.mean(durations)), arrivals
+    senders = set(nodes.loc[nodes["arrivals"] != "", "role"])  # each has only a few arrivals
+    for (kind, role), work, node in totals.itertuples(name=None):
+        if work > seconds * (1 + chance) and role not in senders:
+            yield load.NAMES[kind].format(node), Balance(work / seconds - 1)

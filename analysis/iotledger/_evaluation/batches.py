@@ -165,7 +165,8 @@ def of_throughput(value: Value, is_steady: bool, place: tuple[Tables, Flow, int]
     """Return a mean throughput with its spread. @param is_steady whether it omits the warm-up"""
     tables, flow, point = place
     # In a stable flow, what starts also ends, and starts are not bunched by blocks.
-    rates = _rates(place, is_steady, counts_ends=backlogs.is_growing(*place))
+    balance = backlogs.weigh_flow(*place)
+    rates = _rates(place, is_steady, counts_ends=bool(balance and balance.growth))
     if not len(rates) or not value.number > 0:
         return value
     figures = list(value.runs.values()) if len(value.runs) > 1 else rates[0].tolist()

@@ -4,8 +4,7 @@
 """The rule for overload: even in its best batch, a queue served less than was offered to it.
 
 A batch ends where the backlog is lowest, as in CoDel (RFC 8289), so that a block or a burst does
-not count before it has had its turn. Growing and shedding need no tests of their own: what is
-dropped has arrived, and was not served.
+not count before it has had its turn. What is dropped has arrived, and was not served.
 """
 
 from __future__ import annotations
@@ -20,82 +19,56 @@ from numpy.typing import NDArray
 from .intervals import BATCHES
 
 SMALLEST_EXCESS = 0.001  # Without chance, any drift of a latency would count. Our choice.
-LATER = BATCHES // 2
 
-Numbers = NDArray[np.float64]
-
-
-@dataclass(frozen=True)
-class Curve:
-    """The arrivals and departures of a queue in one run, with an entry for each observation."""
-
-    arrived: Numbers  # the amount of work so far
-    arrived_by: Numbers  # [s] when that amount had arrived
-    left_by: Numbers  # [s] when that amount had left
-    shed: Numbers  # the part of it that left without being served
-    paused: Numbers  # [s] so far, in which the queue was empty
-
-    def divide(self) -> Numbers:
-        """Return a row for each field, with how much it rises between the lowest backlogs."""
-        span = self.left_by[-1] - self.left_by[0]
-        shed_seconds = self.shed * span / max(self.arrived[-1] - self.arrived[0], SMALLEST_EXCESS)
-        backlogs = self.left_by - self.arrived_by + shed_seconds
-        batches = np.array_split(np.arange(len(backlogs)), BATCHES)
-        lowest = [batch[backlogs[batch].argmin()] for batch in batches]
-        fields = (self.arrived, self.arrived_by, self.left_by, self.shed, self.paused)
-        return np.diff([field[lowest] for field in fields])
+# A queue in one run, with a column for each observation. The rows are the work that has arrived,
+# when it had arrived [s], when it had left [s], how much was shed, and the pauses so far [s].
+Curve = NDArray[np.float64]
 
 
 @dataclass(frozen=True)
 class Balance:
-    """The rates of a queue, in any unit of work per second."""
+    """By how much a queue is overloaded."""
 
-    offered: float
-    served: float
-    most_served: float  # in any batch
-    chance: float  # the share by which `offered` may exceed the capacity without overload
+    excess: float  # offered over served, minus 1
     shed: float = 0.0  # the share of the arrivals that the last batch has shed
-
-    @classmethod
-    def from_curves(
-        cls, curves: Sequence[Curve], long_run: float, chance: float, may_slow_down: bool = False
-    ) -> Balance:
-        """Return the balance of all runs. It is empty if none has an observation for each batch.
-
-        @param long_run the rate that arrives in the long run. No more than that counts as offered,
-            however much a storm or a burst has brought
-        @param may_slow_down whether senders may wait for answers, as programs do. Then no more
-            counts as offered than arrives in the later half of the batches
-        """
-        rises = [curve.divide() for curve in curves if len(curve.arrived) >= BATCHES]
-        if not rises:
-            return cls(0.0, 0.0, 0.0, chance)
-        arrived, arriving, leaving, shed, paused = np.sum(rises, axis=0)
-        served, serving = arrived - shed, np.maximum(leaving - paused, 0.0)
-        with np.errstate(all="ignore"):  # a storm arrives at once, and a block leaves at once
-            offered = [long_run, arrived.sum() / arriving.sum()]
-            if may_slow_down:
-                offered.append(arrived[LATER:].sum() / arriving[LATER:].sum())
-            return cls(
-                offered=float(np.fmin.reduce(offered)),
-                served=float(served.sum() / serving.sum()),
-                most_served=float(np.fmax.reduce(served / serving)),
-                chance=chance,
-                shed=float(np.nan_to_num(shed[-1] / arrived[-1])),
-            )
-
-    @property
-    def is_overloaded(self) -> bool:
-        """Whether more work keeps arriving than is served."""
-        return self.offered > self.most_served * (1 + max(self.chance, SMALLEST_EXCESS))
-
-    @property
-    def excess(self) -> float:
-        """How much more was offered than served, as a share of what was served."""
-        return self.offered / self.served - 1 if self.served else math.inf
 
     @property
     def growth(self) -> float:
-        """By how much the wait grows [s/s]; 0 if the queue rather sheds what it cannot serve."""
-        unserved = 1 - self.served / self.offered
-        return 0.0 if self.shed > unserved / 2 else self.excess
+        """By how much the wait grows [s/s]; 0 if most of the excess is shed instead."""
+        return 0.0 if self.shed > (1 - 1 / (1 + self.excess)) / 2 else self.excess
+
+
+def weigh(curves: Sequence[Curve], long_run: float, chance: float, adapts: bool) -> Balance | None:
+    """Return the balance of a queue in some runs, if it is overloaded.
+
+    @param long_run no more than this rate counts as offered, whatever a storm or a burst brought
+    @param chance the excess that chance explains
+    @param adapts whether senders may wait for answers. Then the later batches must show the load
+    """
+    rises = [_divide(curve) for curve in curves if curve.shape[1] >= BATCHES]
+    if not rises:
+        return None
+    arrived, arriving, leaving, shed, paused = np.sum(rises, axis=0)
+    served, serving = arrived - shed, np.maximum(leaving - paused, 0.0)
+    later = BATCHES // 2 if adapts else 0
+    with np.errstate(all="ignore"):  # a storm arrives at once, and a block leaves at once
+        rates = [arrived[first:].sum() / arriving[first:].sum() for first in (0, later)]
+        offered = np.fmin.reduce([long_run, *rates])
+        if not offered > np.fmax.reduce(served / serving) * (1 + max(chance, SMALLEST_EXCESS)):
+            return None
+        excess = offered * serving.sum() / served.sum() - 1
+        return Balance(float(excess), float(shed[-1] / arrived[-1]))
+
+
+def find_chance(arrivals: float, nodes: float = 1, is_periodic: bool = False) -> float:
+    """Return the standard deviation of a node's load, or how far the worst of several deviates."""
+    deviation = 1 / max(arrivals, 1) if is_periodic else 1 / math.sqrt(max(arrivals, 1))
+    return deviation * math.sqrt(1 + 2 * math.log(max(nodes, 1)))
+
+
+def _divide(curve: Curve) -> Curve:
+    """Return how much each row rises from the lowest backlog of one batch to that of the next."""
+    arrived, arrived_by, left_by, shed, _ = curve
+    backlogs = left_by - arrived_by + shed * np.ptp(left_by) / max(np.ptp(arrived), 1)
+    batches = np.array_split(np.arange(len(backlogs)), BATCHES)
+    return np.diff(curve[:, [batch[backlogs[batch].argmin()] for batch in batches]])

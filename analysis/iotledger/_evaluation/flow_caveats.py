@@ -41,7 +41,7 @@ def of_overload(
     tables: Tables, flow: Flow, point: int, low: float, high: float
 ) -> Iterator[Caveat]:
     """Yield each sign that a run has not shown the worst, which lies between `low` and `high`."""
-    if backlogs.is_growing(tables, flow, point):
+    if (balance := backlogs.weigh_flow(tables, flow, point)) and balance.growth:
         advice = f"A queue of {flow.spoken} is still growing, so a longer run gives worse figures"
         yield Caveat(GROWING, low, high, advice)
     elif use := stability.find_saturated(tables, flow, point):

@@ -7,12 +7,19 @@ from __future__ import annotations
 
 import math
 
+import numpy as np
+
+from .._base.frames import places
+from .._base.quantities import ROUNDING
 from .._subjects import flows, load, periods
 from .._subjects.flows import Flow
 from .._subjects.subject import Tables, once
+from .intervals import BATCHES
 
 SATURATED = 0.99  # the utilization that counts as 1 under a regular load. Our choice.
 Z_995 = 2.576  # the quantile of the normal distribution for `intervals.DECIDING`
+
+Spans = dict[int, tuple[float, float]]  # a time of each run [s]
 
 
 def is_busy(tables: Tables, point: int) -> bool:
@@ -24,6 +31,12 @@ def is_busy(tables: Tables, point: int) -> bool:
 def is_disturbed(tables: Tables, point: int) -> bool:
     """Return whether faults may explain a queue, because no resource is saturated."""
     return bool((tables.faults["point"] == point).any()) and not is_busy(tables, point)
+
+
+def is_sustained(tables: Tables, flow: Flow, point: int) -> bool:
+    """Return whether a flow keeps arriving at a rate: it is no closed loop, ramp or recording."""
+    others = flows.patterns(tables, flow, point) & {flows.CLOSED, flows.CHANGING, flows.RECORDED}
+    return not others and len(flows.operations(tables, flow, point)) > 0
 
 
 @once
@@ -42,13 +55,35 @@ def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
     return flows.count_messages(tables, flow, point) / seconds if seconds > 0 else math.inf
 
 
-def _is_storm(tables: Tables, flow: Flow, point: int) -> bool:
-    """Return whether a periodic flow arrived too fast to saturate anything in the long run."""
-    runs = set(flows.operations(tables, flow, point).runs.tolist())
-    times = [flows.period_of(tables, flow, point, run) for run in runs]
-    span = sum(time.last - time.first for time in times)
-    gaps = flows.count_messages(tables, flow, point) - len(runs)
-    return find_long_run_rate(tables, flow, point) * span < load.FULL * gaps
+def measure_load(tables: Tables, point: int, spans: Spans) -> tuple[float, float]:
+    """Return the long-run rate of all sustained flows [1/s], and their messages in some times.
+
+    A storm that was sent at one instant before those times counts as a whole.
+    """
+    rate = meanwhile = total = 0.0
+    for flow in [flow for flow in flows.of(tables) if is_sustained(tables, flow, point)]:
+        every = flows.operations(tables, flow, point)
+        count = flows.count_messages(tables, flow, point)
+        rate += find_long_run_rate(tables, flow, point)
+        total += count
+        for run, (begin, end) in spans.items():
+            is_within = (every.runs == run) & (begin < every.begins) & (every.begins <= end)
+            meanwhile += count * is_within.mean()
+    return rate or math.inf, meanwhile or total or math.inf
+
+
+def has_emptied(tables: Tables, flow: Flow, point: int) -> bool:
+    """Return whether each run shows that a flow's queues did not grow, which no trend test can.
+
+    Some operation of its second half then was as fast as the median of its first half.
+    """
+    operations = flows.operations(tables, flow, point)
+    for in_run in places(operations.runs).values():
+        order = np.argsort(operations.begins[in_run])
+        first, second = np.array_split(operations.latencies[in_run][order], 2)
+        if len(second) < BATCHES or second.min() > np.median(first) * (1 + ROUNDING):
+            return False
+    return len(operations) > 0
 
 
 @once
@@ -61,10 +96,12 @@ def find_saturated(tables: Tables, flow: Flow, point: int) -> load.Use | None:
     if not (uses := load.list_saturated(tables, point)):
         return None
     patterns = flows.patterns(tables, flow, point)
-    count = flows.count_messages(tables, flow, point)
+    count = flows.count_messages(tables, flow, point) / len(tables.runs[point])
     if not count or not patterns & flows.OPEN_PATTERNS:
         return None
     lowest = load.FULL if flows.RANDOM in patterns else SATURATED
-    least = max(1 - Z_995 / math.sqrt(count / len(tables.runs[point])), lowest)
-    is_storm = flows.RANDOM not in patterns and _is_storm(tables, flow, point)
+    least = max(1 - Z_995 / math.sqrt(count), lowest)
+    span = flows.period_of(tables, flow, point, flows.operations(tables, flow, point).runs[0])
+    expected = find_long_run_rate(tables, flow, point) * (span.last - span.first)
+    is_storm = flows.RANDOM not in patterns and expected < load.FULL * (count - 1)
     return uses[0] if uses[0].busy >= least and not is_storm else None

@@ -10,10 +10,9 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass, replace
-from typing import Iterator
 
 from .._base.text import human, percent
-from .._evaluation import backlogs, batches, evaluator
+from .._evaluation import backlogs, batches, evaluator, stability
 from .._evaluation.flow_balance import Balance
 from .._subjects import flows, load
 from .._subjects.flows import Flow
@@ -43,48 +42,62 @@ class Overload:
 @once
 def find_overload(tables: Tables, point: int) -> Overload | None:
     """Return the fastest growth at a point, or else what sheds work, if there is either."""
-    signs = [sign for flow in flows.of(tables) for sign in _examine_flow(tables, flow, point)]
-    if not any(len(flows.operations(tables, flow, point)) for flow in flows.of(tables)):
-        signs = [_from_queue(*queue) for queue in backlogs.weigh_queues(tables, None, point)]
+    loads = [flow for flow in flows.of(tables) if len(flows.operations(tables, flow, point))]
+    sustained = [flow for flow in loads if stability.is_sustained(tables, flow, point)]
+    signs = [sign for flow in sustained if (sign := _examine(tables, flow, point))]
+    names = tuple(name for sign in signs for name in sign.flows)
+    if (sustained or not loads) and not any(sign.is_unbounded for sign in signs):
+        signs = [_from_queue(*queue) for queue in backlogs.weigh_queues(tables, point)] + signs
     if not signs:
         return _find_saturating_gossip(tables, point)
-    worst = max(signs, key=lambda sign: (sign.is_unbounded, sign.growth))
-    return replace(worst, flows=tuple(name for sign in signs for name in sign.flows))
+    return replace(max(signs, key=lambda sign: (sign.is_unbounded, sign.growth)), flows=names)
 
 
-def _examine_flow(tables: Tables, flow: Flow, point: int) -> Iterator[Overload]:
-    """Yield the first sign of overload during a flow, if there is one."""
+def keeps_up(tables: Tables, flow: Flow, point: int, shortfall: float) -> bool:
+    """Return whether a point's runs show that all of an open-loop flow is served in time.
+
+    @param shortfall the offered rate over the throughput. By the utilization law, a throughput that
+        reaches the offered rate multiplies each utilization by this.
+    """
+    uses = load.of_points(tables).get(point, [])
+    busiest = max((use.busy for use in uses if use.kind != "throttle"), default=0.0)
+    patterns = flows.patterns(tables, flow, point)
+    return (
+        bool(patterns)
+        and patterns <= flows.OPEN_PATTERNS
+        and bool(flows.operations(tables, flow, point).is_good.all())
+        and not find_overload(tables, point)
+        and busiest * max(shortfall, 1.0) < load.FULL
+        and stability.has_emptied(tables, flow, point)
+    )
+
+
+def _examine(tables: Tables, flow: Flow, point: int) -> Overload | None:
+    """This also covers the transactions that a platform or a subscriber makes for a main flow."""
     place = (tables, flow, point)
-    is_main = flow in evaluator.of(tables).flows.main
-    # Besides the main flows, this covers the transactions that a platform or a subscriber makes.
-    if not is_main and (flow.is_preparing or flows.round_of(*place)):
-        return
-    if backlogs.is_sustained(*place) and (sign := next(_find_signs(*place), None)):
-        has_end = flows.round_of(*place) and not batches.has_steady_load(*place)
-        yield replace(sign, flows=(flow.name,), is_unbounded=sign.is_unbounded and not has_end)
-
-
-def _find_signs(tables: Tables, flow: Flow, point: int) -> Iterator[Overload]:
-    place = (tables, flow, point)
+    is_round = bool(flows.round_of(*place))
+    if flow not in evaluator.of(tables).flows.main and (flow.is_preparing or is_round):
+        return None
     balance = backlogs.weigh_flow(*place)
-    if balance and balance.growth:
-        yield _from_balance(f"a queue of {flow.spoken}", balance)
-    weighed = [*backlogs.weigh_queues(*place), *backlogs.weigh_demand(*place)]
-    queues = [_from_queue(*queue) for queue in weighed]
-    yield from sorted(queues, key=lambda queue: -queue.growth)
-    if balance:
-        yield _from_balance(f"a queue of {flow.spoken}", balance)
-    if clients := backlogs.weigh_clients(*place):
-        sent = percent(clients.served / clients.offered)
+    signs = [_describe(f"a queue of {flow.spoken}", balance)] if balance else []
+    if not balance or not balance.growth:
+        signs += [_from_queue(*resource) for resource in backlogs.weigh_work(*place)]
+    if not signs and (clients := backlogs.weigh_clients(*place)):
+        sent = percent(1 / (1 + clients.excess))
         reason = f"the clients of {flow.spoken} send only {sent} of their rate"
-        yield Overload(reason, clients.growth, is_of_clients=True, excess=clients.excess)
+        signs.append(Overload(reason, clients.growth, is_of_clients=True, excess=clients.excess))
+    if not signs:
+        return None
+    sign = max(signs, key=lambda sign: sign.growth)
+    has_end = is_round and not batches.has_steady_load(*place)
+    return replace(sign, flows=(flow.name,), is_unbounded=sign.is_unbounded and not has_end)
 
 
 def _from_queue(name: str, balance: Balance) -> Overload:
-    return _from_balance(f"the wait for {name}" if balance.growth else name, balance)
+    return _describe(f"the wait for {name}" if balance.growth else name, balance)
 
 
-def _from_balance(queue: str, balance: Balance) -> Overload:
+def _describe(queue: str, balance: Balance) -> Overload:
     reason = f"{queue} stays full, and then sheds {percent(balance.shed)}"
     if balance.growth:
         reason = f"{queue} grows by {human(balance.growth, 's')} per second"

@@ -11,8 +11,7 @@ from typing import Sequence
 from .._base.text import digits, percent
 from .._evaluation.answer_figures import Figure
 from .._evaluation.value import NOTABLE
-from .._judging.keeping_up import keeps_up
-from .._judging.overload import Overload, find_overload
+from .._judging.overload import Overload, find_overload, keeps_up
 from .._subjects import flows
 from .._subjects.tables import Tables
 from .answer_sentences import as_sentence
