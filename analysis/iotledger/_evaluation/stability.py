@@ -51,7 +51,7 @@ def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
         return math.inf
     first = flows.operations(tables, flow, point).begins.min()
     end = periods.run_ends(tables).get((point, tables.runs[point][0]), math.inf)
-    seconds = min(senders["duration_s"].max(), end - first) * len(tables.runs[point])
+    seconds = float(min(senders["duration_s"].max(), end - first)) * len(tables.runs[point])
     return flows.count_messages(tables, flow, point) / seconds if seconds > 0 else math.inf
 
 
