@@ -88,6 +88,23 @@ For `require <ci.rst>`_, these rules apply too:
 * **An unfinished sweep never passes.** While runs are missing, ``iot-ledger report`` marks the
   condition ``undecided``, unless a finished run already violates it.
 """
+OF_CAPACITY = """\
+``capacity`` is the highest rate of successful operations that a point sustains, per second.
+`Further runs <answers.rst#capacity>`__ measure it for each load, or for one with ``capacity of
+NAME``, while the other loads stay as written:
+
+===================  ==================================  ===========================================
+section              NAME                                what is counted
+===================  ==================================  ===========================================
+``traffic``          ``telemetry``, or a group's name    published messages
+``keyVerification``  ``key verification``                data that was sent after its key's check
+``authentication``   ``authentication``                  authentications
+``workload``         a round's label                     transactions
+===================  ==================================  ===========================================
+
+With repetitions, the figure is the mean of their capacities, or another statistic such as ``min
+capacity``. It is a lower bound if that of any repetition is, and is missing if any lacks one.
+"""
 OF_UTILIZATION = """\
 Utilization is measured separately during each kind of traffic, such as a Fabric `workload round
 <workload.rst#rounds>`_, and the highest value is reported. The measurement excludes pauses between
@@ -253,6 +270,8 @@ def page() -> str:
         _heading("How a condition is judged"),
         OF_CONDITIONS,
         OF_VERDICTS,
+        _heading("Capacity"),
+        OF_CAPACITY,
         _heading("Utilization"),
         OF_UTILIZATION,
         _heading("Battery life"),

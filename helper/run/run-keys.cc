@@ -41,6 +41,46 @@ struct CheckRow
     std::string_view violation;
 };
 
+/// A row of capacities.csv. Python writes it, after the trials that measure a run's capacities.
+struct CapacityRow
+{
+    static ResultTable Describe()
+    {
+        using Row = CapacityRow;
+        // clang-format off
+        return DescribeTable("capacities", ResultTable::Join::APPEND,
+            "One row per run and load, with the capacity that further runs (trials) have measured. "
+            "The table is written only if answer, require or best asks for a capacity.", {
+            Column("run", &Row::run, "", "Number of the run, whose random numbers the trials use."),
+            Column("load", &Row::load, "", "Name of the load, as in capacity of NAME."),
+            Column("section", &Row::section, "", "Section of the scenario that offers the load."),
+            Column("outcome", &Row::outcome, "",
+                "measured; over if the load was served at the highest rate tried, so that the "
+                "capacity is only a lower bound; failed if a trial ended with an error; no-rate if "
+                "the load has no rate to raise; or not-asked."),
+            Column("capacity", &Row::capacity, "1/s",
+                "Highest rate of successful operations that was sustained. Empty unless the "
+                "outcome is measured or over."),
+            Column("kind", &Row::kind, "",
+                "Kind of the resource or queue that was full at this rate, as in load.csv and "
+                "waits.csv. Empty if none was."),
+            Column("node", &Row::node, "", "Node that has this resource or queue."),
+            Column("detail", &Row::detail, "",
+                "The error of the trial that failed, or why there is no rate to raise."),
+        });
+        // clang-format on
+    }
+
+    uint64_t run{0};
+    std::string_view load;
+    std::string_view section;
+    std::string_view outcome;
+    std::optional<double> capacity; //!< [1/s]
+    std::string_view kind;
+    std::string_view node;
+    std::string_view detail;
+};
+
 } // namespace
 
 SectionDescription
@@ -106,6 +146,7 @@ DescribeResults()
                       CauseRow::Describe(),
                       FaultRow::Describe(),
                       CheckRow::Describe(),
+                      CapacityRow::Describe(),
                       ResourceRow::Describe(),
                       LoadRow::Describe(),
                       WaitRow::Describe(),

@@ -212,9 +212,10 @@ def test_these_runs_have_rows_in_nearly_every_table(results):
         if path.read_text(encoding="utf-8").count("\n") > 1
     }
 
-    # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py and the tests of
-    # serve have these.
+    # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py, the tests of
+    # serve and test_capacity_quantity.py have these.
     assert set(TABLES) - filled - {"decisions", "disagreements", "queries"} == {
+        "capacities",
         "checks",
         "conflicts",
         "guests",

@@ -17,6 +17,8 @@ from .described import TABLES
 
 LATENCY, LOSS, SUCCESS, THROUGHPUT = "latency", "loss", "success", "throughput"
 MEMORY, BATTERY = "memory", "battery life"
+CAPACITY = "capacity"  # not in GENERAL, since a value that a program records may have this name
+OVER = "-over"  # ends the name of a row of summary.csv that has only a lower bound
 EVENT_COUNT = "NAME events"
 STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"
 # What answers and plots call the stages of a latency, by the last step of their names.
@@ -985,6 +987,24 @@ _BATTERIES = Family(
     ],
 )
 
+CAPACITIES = Family(
+    "Capacities",
+    "capacities",
+    "Each load whose capacity answer, require or best asks for, with one value per repetition.",
+    [
+        Definition(
+            f"<load>.{CAPACITY}[{OVER}]",
+            "1/s",
+            "the highest rate of successful operations that the point sustains, measured by "
+            "further runs in which only this load changes. If the load was served at the highest "
+            f"rate tried in any repetition, the row's name ends in {OVER}, and its statistics are "
+            "lower bounds",
+            HIGHER,
+        )
+    ],
+    ["traffic", "keyVerification", "authentication", "fabric"],
+)
+
 # The rows of summary.csv, which has their tables in this order. Where two definitions of one table
 # match a name, the first applies.
 FAMILIES = (
@@ -1010,6 +1030,7 @@ FAMILIES = (
     _ORDERING,
     _BATTERIES,
     _WIFI,
+    CAPACITIES,
     RECORDS,
 )
 

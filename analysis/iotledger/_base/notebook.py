@@ -55,6 +55,7 @@ def of_answer(answer: Any, legend: str) -> str:
         figures,
         paragraph(legend),
         *(paragraph(line, "failed") for line in answer.failures),
+        *(paragraph(line, "capacity") for line in answer.full),
         paragraph(answer.bottleneck if answer.is_near_limit else "", "bottleneck"),
         paragraph(answer.trust.text, "trust"),
         *(paragraph(line, "note") for line in answer.warnings),

@@ -37,6 +37,7 @@ class Quantity(NamedTuple):
     weights: pd.Series | None = None  # of the values in their mean
     caveat: str = ""  # why the values are unreliable
     is_listed: bool = True  # whether summary.csv has it; a condition can name it in any case
+    is_lower_bound: bool = False  # whether some true values are higher, by an unknown amount
 
     def known(self) -> tuple[np.ndarray, np.ndarray]:
         """The values that count, and the run of each."""

@@ -118,6 +118,11 @@ def tell_interval(low: str, high: str) -> str:
     return f"{number if unit == high.partition(' ')[2] else low} to {high}"
 
 
+def over(value: str) -> str:
+    """Returns a lower bound as it is written everywhere: `over 500 per second`."""
+    return f"over {value}"
+
+
 def listed(words: Sequence[str], last: str = "and") -> str:
     """`a, b and c`."""
     return f" {last} ".join(filter(None, [", ".join(words[:-1]), *words[-1:]]))

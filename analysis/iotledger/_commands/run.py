@@ -64,7 +64,8 @@ def add_parser(commands: Commands) -> None:
         description="Run a scenario; with a parameter sweep, run every combination of values.",
         epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key "
         "'require') is not met, the scenario's check fails, a run failed, or not a single "
-        "operation succeeded; 2 bad usage or bad input; 3 undecided, with --precision.",
+        "operation succeeded; 2 bad usage or bad input; 3 undecided, with --precision or "
+        "if a capacity is only a lower bound.",
     )
     add_scenario(run, is_optional=True)
     add_sweep(run)
@@ -147,8 +148,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._base.traces import Traces
     from .._runs import block_export, executors, precision, run_warnings, speedups, sweeps
     from .._runs.adviser import Adviser, apply_default
+    from .._runs.capacity_step import CapacityStep
     from .._runs.fork_server import SERVERS
     from .._runs.output_cache import OutputCache
+    from .._runs.scenario import Scenario
     from .._store import folders, former_defaults, manifest
     from .consent import confirm
 
@@ -190,6 +193,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     adviser = Adviser(
         scenario, plan, is_wanted, options.jobs, options.executor, progress.for_stream, _announce
     )
+    step = CapacityStep.from_plan(Scenario(scenario), plan, progress.for_stream, _announce_trials)
 
     given = {name: value for name, value in vars(options).items() if name != "command"}
     cache = OutputCache(
@@ -220,9 +224,13 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
                     shown,
                     options.replace,
                     answer,
+                    step,
                 )
             output = _collect_output(printer, tables, options.json)
-            if not adviser.is_incomplete:
+            if step.errors:
+                complaints = [f"failed: {line}" for line in step.describe_errors()]
+                output = Output(output.text, output.fields, output.complaints + complaints, FAILED)
+            elif not adviser.is_incomplete:
                 cache.store(asdict(output))
         for path in edited:
             print(
@@ -263,7 +271,8 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             results=str(out),
             report=str(out / "report.html"),
         )
-        for name in ("trust", "precision", "choice", "advice", "flat_keys"):  # new fields go last
+        # New fields go last.
+        for name in ("trust", "precision", "choice", "advice", "flat_keys", "full"):
             fields[name] = fields.pop(name)
     if adviser.interruption:
         print(
@@ -279,6 +288,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
 
 def _announce(keys: str) -> None:
     print(f"relieving {keys} (--no-advice skips this)", file=sys.stderr)
+
+
+def _announce_trials() -> None:
+    print("measuring the capacity with further runs, in several rounds", file=sys.stderr)
 
 
 def _tell_printed(plan: Any) -> None:

@@ -95,8 +95,9 @@ def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     require_linux("serve")  # epoll
     core = simulator()
+    from .._base.heading import read_heading
     from .._base.traces import Traces
-    from .._evaluation import availability
+    from .._evaluation import availability, conditions
     from .._serve import serve
     from .._store import folders
 
@@ -125,6 +126,9 @@ def execute(options: argparse.Namespace) -> int:
                 f"{out}: expected an output folder without the scenario itself; choose another "
                 "with --out"
             )
+        clauses = conditions.parse_requirement(read_heading(point.to_yaml()).requirement)
+        hint = "serve measures no capacity, so add --set require=none, or use iot-ledger run"
+        conditions.refuse_trials([clause.term for clause in clauses], point, "require", hint)
         issued = [*point.warnings, *map(str, availability.find_warnings(point))]
         warn(issued)
         facts = serve.serve(

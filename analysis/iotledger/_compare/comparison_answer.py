@@ -25,6 +25,7 @@ COUNTED = {
 LEADING = (
     "latency",
     "throughput",
+    "capacity",
     "loss",
     "success",
     "delivery",

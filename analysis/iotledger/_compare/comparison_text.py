@@ -14,7 +14,7 @@ import yaml
 
 from .._base import definitions
 from .._base.points import short_labels, short_names
-from .._base.text import percent, print_table, rounded, shortened
+from .._base.text import over, percent, print_table, rounded, shortened
 from .._evaluation.value import NEVER_ENDED
 from .._figures.units import human
 
@@ -105,6 +105,8 @@ def tell_value(row: Mapping[str, Any], side: str) -> str:
     """The value of one side, `a` or `b`, with its unit."""
     if math.isinf(row[side]):
         return NEVER_ENDED if row["unit"] == "s" else human(row[side], row["unit"])
+    if side.upper() in row.get("lower_bound", "").split():
+        return over(human(row[side], row["unit"]))
     declared = [definition for _, definition in definitions.ending_with(row["quantity"])]
     is_share = (
         row["unit"] == "1" and 0 <= row[side] <= 1 and any(found.is_share for found in declared)

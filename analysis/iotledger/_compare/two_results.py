@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Sequence
 import pandas as pd
 
 from .._base import notebook
+from .._base.definitions import CAPACITIES, CAPACITY
 from .._base.files import replacing
 from .._base.points import file_name, short_labels, swept_cell
 from .._base.text import WIDTH
@@ -43,6 +44,7 @@ COLUMNS = (
     "verdict",
     "basis",
     "p_value",
+    "lower_bound",
 )
 # What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those
 # that are not all 1.
@@ -59,7 +61,9 @@ class Comparison:
     with a: same, higher, lower, unclear (the difference is not significant), untested (there is no
     interval), or `only A` or `only B` if the other result lacks the quantity. `basis` names the
     test behind the interval: `pairs` for paired runs, or `runs` for independent ones. A single run
-    has no interval. `p_value` is that of the row by itself.
+    has no interval. `p_value` is that of the row by itself. `lower_bound` names the sides whose
+    value is a capacity of "over N": `A`, `B` or `A and B`. Such a row has no ratio, and is higher
+    or lower only if the other side's value is below that bound.
 
     `differences` lists the keys whose values differ between the scenarios. `notes` explains how
     points were matched. `warnings` says if their seeds differ.
@@ -115,6 +119,12 @@ class Comparison:
         return file_name("-vs-".join(result.folder.resolve().name for result in (self.a, self.b)))
 
     @cached_property
+    def _capacities(self) -> set[str]:
+        """The names of the capacities that trials have measured in either result."""
+        samples = (result._evaluator.samples for result in (self.a, self.b))
+        return {row.name for side in samples for _, row in side.listed if row.family is CAPACITIES}
+
+    @cached_property
     def trust(self) -> tuple[Trust, Trust]:
         """How far to trust the latencies and battery lives of each of the two results."""
         return trust_focus.of_terms(self.a._evaluated), trust_focus.of_terms(self.b._evaluated)
@@ -136,6 +146,11 @@ class Comparison:
         names, statistics = _listed(quantity), _listed(statistic)
         for name in names:
             if not _ends_with(table, [name]).any():
+                if name.rpartition(".")[2] == CAPACITY and not self._capacities:
+                    raise ValueError(
+                        f"quantity: expected results that have {name!r}; to measure it, repeat "
+                        f"both runs with --set 'answer=[{CAPACITY}]'"
+                    )
                 known = ", ".join(table["quantity"].unique())
                 raise ValueError(f"quantity: expected one of {known}, got {name!r}")
         for name in statistics:
@@ -151,7 +166,8 @@ class Comparison:
                 table.loc[short, "quantity"]
             )
             is_idle = (table["quantity"] == "balance.lost") & ~((table["a"] > 0) | (table["b"] > 0))
-            rows = table[_ends_with(table, MAIN) & ~is_idle | is_share]
+            is_capacity = table["quantity"].isin(self._capacities)
+            rows = table[_ends_with(table, MAIN) & ~is_idle | is_share | is_capacity]
             if rows["ratio"].isna().all():
                 rows = table[table["ratio"].notna() | table.index.isin(rows.index)]
         if statistics:
@@ -341,6 +357,8 @@ def _cells(a: Value, b: Value, is_paired: bool) -> tuple[Any, ...]:
     first, second = list(a.runs.values()), list(b.runs.values())
     if not a.count or not b.count:
         ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a.count else "only B"), ""
+    elif a.is_lower_bound or b.is_lower_bound:
+        ratio, basis = _compare_bounds(a, b), ""
     elif not all(map(math.isfinite, (*first, *second))):
         ratio, basis = ratios.of_unended(a.number, b.number, a.unended == b.unended), ""
     elif is_paired and len(first) > 1 and list(a.runs) == list(b.runs):
@@ -358,4 +376,16 @@ def _cells(a: Value, b: Value, is_paired: bool) -> tuple[Any, ...]:
         ratio.verdict,
         basis,
         ratio.p_value,
+        " and ".join(side for side, value in (("A", a), ("B", b)) if value.is_lower_bound),
     )
+
+
+def _compare_bounds(a: Value, b: Value) -> Ratio:
+    """Return how two values compare if one or both are lower bounds. They have no ratio."""
+    first, second = a.interval(), b.interval()
+    verdict = "unclear"
+    if first.high < second.low or second.high < first.low:
+        verdict = "higher" if b.is_lower_bound else "lower"
+        if min(len(a.runs), len(b.runs)) < 2:
+            verdict = "untested"
+    return Ratio(math.nan, math.nan, math.nan, verdict)

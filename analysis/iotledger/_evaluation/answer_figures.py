@@ -87,6 +87,20 @@ class Figure:
     """Whether `precision` has chosen the runs."""
     is_end_to_end: bool = field(default=False, repr=False)
     """Whether its flow contains other flows, as a login contains its messages."""
+    is_capacity: bool = field(default=False, repr=False)
+    """Whether trials at other loads have measured it. A point's overload says nothing about it."""
+
+    @property
+    def lower_bounds(self) -> list[int]:
+        """The points at which its value is only a lower bound, which answers print as `over N`."""
+        return [point for point, value in self.evaluated.items() if value.is_lower_bound]
+
+    @property
+    def full(self) -> dict[int, str]:
+        """The resource or queue that was full at a capacity, by point; empty where none was."""
+        return {
+            point: value.full for point, value in self.evaluated.items() if value.full is not None
+        }
 
     def offered(self, point: int) -> float | None:
         """Return the rate that was offered at a point [1/s], if it is an open loop's throughput."""
@@ -101,7 +115,7 @@ class Figure:
 
     def interval(self, point: int) -> Interval:
         """Return its 95 % interval at a point as the table has it, or else from batch means."""
-        if not self.is_symmetric(point):
+        if not self.is_symmetric(point) or point in self.lower_bounds:
             return self.evaluated[point].interval()
         if point not in self.ci95:
             return self.evaluated[point].chance(PRINTED)
@@ -111,9 +125,9 @@ class Figure:
     def is_precise(self, point: int, precision: float) -> bool:
         """Whether both ends of its interval at a point are within a share of its value.
 
-        No number of runs gives that for a value of 0, or for none.
+        No number of runs gives that for a value of 0, for a lower bound, or for none.
         """
-        if not self.values.get(point) or point not in self.evaluated:
+        if not self.values.get(point) or point not in self.evaluated or point in self.lower_bounds:
             return True
         return self.relative_error(point) <= precision
 
@@ -223,6 +237,7 @@ class Reader:
             evaluated=evaluated,
             is_staged=self._tables.is_staged,
             is_end_to_end=metric.is_end_to_end,
+            is_capacity=metric.is_capacity,
         )
 
     def _stage(self, flow: Flow) -> Figure:

@@ -9,17 +9,25 @@ it is noted in the answer. Like `conditions`, this module loads no large library
 
 from __future__ import annotations
 
-import contextlib
 from dataclasses import replace
-from typing import TYPE_CHECKING, Iterator, Sequence
+from typing import TYPE_CHECKING, Sequence
 
 from .._base import definitions
 from .._base.definition import Definition
-from .._base.definitions import ATTACKS, CAUSE, LATENCY, MEMORY, OF_FLOWS, STAGE, UTILIZATIONS
+from .._base.definitions import (
+    ATTACKS,
+    CAPACITY,
+    CAUSE,
+    LATENCY,
+    MEMORY,
+    OF_FLOWS,
+    STAGE,
+    UTILIZATIONS,
+)
 from .._base.heading import read_heading
 from .._base.refusals import Mismatch
 from .._base.text import listed
-from . import conditions, planned_nodes
+from . import conditions, loads, planned_nodes
 from .conditions import Term
 
 if TYPE_CHECKING:
@@ -42,7 +50,12 @@ def find_warnings(scenario: _core.Scenario) -> list[_core.Diagnostic]:
     """Return a warning for each entry that no point of a scenario's sweep can have."""
     from .._core import Code
 
-    entries = list(_read_entries(scenario))
+    # A clause that no point can meet is an error, unless a program may record its capacity.
+    entries = [
+        (key, term)
+        for key, term in conditions.list_asked(read_heading(scenario.to_yaml()))
+        if key != "require" or term.quantity == CAPACITY
+    ]
     lacks: dict[tuple[str, Term], Mismatch] = {}  # at the first point
     for point in planned_nodes.list_points(scenario) if entries else ():
         found = {entry: lack for entry in entries if (lack := find_lack(entry[1], point))}
@@ -57,20 +70,12 @@ def find_warnings(scenario: _core.Scenario) -> list[_core.Diagnostic]:
     return warnings
 
 
-def _read_entries(scenario: _core.Scenario) -> Iterator[tuple[str, Term]]:
-    """Yield each entry with its key. One that cannot be parsed is an error, and is left out."""
-    heading = read_heading(scenario.to_yaml())
-    for text in heading.terms:
-        with contextlib.suppress(Mismatch):
-            yield "answer", conditions.parse_term(text)
-    with contextlib.suppress(Mismatch):
-        yield "best", conditions.parse_choice(heading.choice).term
-
-
 def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what a scenario without swept keys lacks for a term; None if a run may have it."""
     if term.quantity in (STAGE, CAUSE):  # they are of a flow, as a latency is
         term = term._replace(quantity=LATENCY)
+    if term.quantity == CAPACITY:
+        return _lacks_rate(term, scenario)
     if conditions.is_of_balance(term, scenario):
         return None
     if lack := conditions.not_applicable(term, scenario):
@@ -96,6 +101,19 @@ def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
         for family, definition in declared
     ]
     return lacks[0] if all(lacks) else None
+
+
+def _lacks_rate(term: Term, scenario: _core.Scenario) -> Mismatch | None:
+    """Return what is wrong if some of the loads that a capacity stands for cannot be raised."""
+    may_be_recorded = loads.may_be_recorded(term.subject, scenario)
+    if may_be_recorded and term.row:  # a full name from summary.csv
+        return None
+    lack = loads.find_lack(term.subject, term.text, scenario)
+    lack = lack or loads.find_left_out(term.subject, term.text, scenario)
+    if lack and may_be_recorded:
+        name = f"{term.subject or 'GROUP'}.{CAPACITY}"
+        return replace(lack, hint=f"{lack.hint}; for a value that a program records, write {name}")
+    return lack
 
 
 def _lacks_power(

@@ -23,6 +23,7 @@ from .._base.definition import Definition
 from .._base.definitions import (
     ATTACKS,
     BATTERY,
+    CAPACITY,
     CAUSE,
     GENERAL,
     LATENCY,
@@ -38,12 +39,12 @@ from .._base.definitions import (
     VARIANTS,
 )
 from .._base.described import EVENTS, TABLES
-from .._base.heading import read_heading
+from .._base.heading import Heading, read_heading
 from .._base.points import DAY, short_names, split_quantity, yaml_value
 from .._base.refusals import Mismatch
 from .._base.scenario_error import ScenarioError
 from .._base.text import amount, digits, human, listed, percent, scale_of
-from . import planned_nodes
+from . import loads, planned_nodes
 
 if TYPE_CHECKING:
     from .. import _core
@@ -73,6 +74,8 @@ PERCENTILE = re.compile(r"p\d\d?(\.\d+)?")
 OF_BATTERY = re.compile(
     r"(?i)\bbattery[ -]life(?:time)?\b|\bbattery\.(\S+)\.(?:shortest-)?life(?!\S)"
 )
+# As in `min capacity of create`. The name of a load may have any words.
+OF_LOAD = re.compile(rf"(?i)(?:the )?(?:(\S+) )?{CAPACITY} of (?:the )?(.+)")
 LIFE_STATISTICS = {**STATISTICS, "shortest": "min", "longest": "max"}
 SHORTEST_LIFE_UNIT = 3600  # [s]
 SYNONYMS = {
@@ -378,6 +381,8 @@ def _declarations(term: Term) -> list[Definition]:
     name = f"{term.subject}.{term.quantity}".lstrip(".")
     if term.quantity == OF_EVENTS:
         return [definitions.EVENTS]
+    if term.quantity == CAPACITY:
+        return list(definitions.CAPACITIES.definitions)
     if term.quantity not in GENERAL:
         return [definition for _, definition in definitions.ending_with(name)]
     general = GENERAL[term.quantity]
@@ -436,6 +441,10 @@ def _parse_term(text: str) -> Term | None:
     if match := OF_BATTERY.search(text):
         return _parse_battery(text, match)
     text = plain = " ".join(text.split())
+    if match := OF_LOAD.fullmatch(text):
+        word = (match[1] or "").lower()
+        if not word or word in STATISTICS or PERCENTILE.fullmatch(word):
+            return Term(text, STATISTICS.get(word, word), match[2], CAPACITY)
     for phrase, meant in PHRASES.items():
         plain = re.sub(phrase, meant, plain, flags=re.IGNORECASE)
     statistic, words = "", []
@@ -467,6 +476,8 @@ def _parse_term(text: str) -> Term | None:
     )
     if not is_count or quantity.lower() in GENERAL:  # failover.lost is no loss
         quantity = _known(quantity) or quantity
+    if quantity.lower() == CAPACITY:
+        quantity = CAPACITY
     has_statistics = quantity not in GENERAL or quantity in (LATENCY, MEMORY) or row
     is_peak = statistic == "max" and quantity in UTILIZATIONS
     if statistic not in ("", "mean") and not has_statistics and not is_peak:
@@ -556,6 +567,35 @@ def parse_choice(text: str) -> Choice:
         raise Mismatch("a quantity that is a number, such as 'p95 latency'", quantity)
     names = re.split(r" ?, ?(?:and )?| and ", keys)
     return Choice(direction.lower() == "lowest", term, tuple(filter(None, names)))
+
+
+def list_asked(heading: Heading) -> Iterator[tuple[str, Term]]:
+    """Yield the terms of `answer`, `require` and `best`, each after its key.
+
+    What cannot be parsed is an error, and is left out.
+    """
+    for text in heading.terms:
+        with contextlib.suppress(Mismatch):
+            yield "answer", parse_term(text)
+    with contextlib.suppress(Mismatch):
+        yield from (("require", clause.term) for clause in parse_requirement(heading.requirement))
+    with contextlib.suppress(Mismatch):
+        yield "best", parse_choice(heading.choice).term
+
+
+def needs_trials(term: Term, scenario: _core.Scenario) -> bool:
+    """Return whether a term is a capacity that no program of a scenario can have recorded."""
+    return term.quantity == CAPACITY and not loads.may_be_recorded(term.subject, scenario)
+
+
+def refuse_trials(terms: Iterable[Term], scenario: _core.Scenario, key: str, hint: str) -> None:
+    """Raise ValueError if a command that makes no capacity trials is asked for a capacity.
+
+    @param key the key or option that has the terms @param hint what to do instead
+    """
+    for term in terms:
+        if needs_trials(term, scenario):
+            raise Mismatch("a quantity that needs no further runs", term.text, hint=hint, key=key)
 
 
 def check(scenario: Any) -> list[str]:
@@ -655,7 +695,7 @@ def _check_name(term: Term, scenario: _core.Scenario) -> None:
         raise Mismatch(
             "the name of an event before 'events'", term.subject, hint=_hint(term.subject, EVENTS)
         )
-    if not _declarations(term) and (hint := _hint(term.quantity, GENERAL, 0.8)):
+    if not _declarations(term) and (hint := _hint(term.quantity, [*GENERAL, CAPACITY], 0.8)):
         raise Mismatch("a quantity", term.quantity, hint=hint)
 
 
@@ -706,6 +746,10 @@ def not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what is wrong if a scenario cannot have the quantity, flow or battery of a term."""
     if term.quantity == BATTERY:
         return missing_battery(term, scenario)
+    if term.quantity == CAPACITY:
+        if loads.may_be_recorded(term.subject, scenario):
+            return None
+        return loads.find_lack(term.subject, term.text, scenario)
     if term.quantity in OF_FLOWS:
         unknown = _unknown_flow(term, scenario)
         return unknown if unknown and not is_of_balance(term, scenario) else None

@@ -23,7 +23,16 @@ import pandas as pd
 
 from .._base import definitions
 from .._base.definition import HIGHER, LOWER, PLACEHOLDER
-from .._base.definitions import BATTERY, DISORDER, GENERAL, LATENCY, MEMORY, OF_FLOWS, UTILIZATIONS
+from .._base.definitions import (
+    BATTERY,
+    CAPACITY,
+    DISORDER,
+    GENERAL,
+    LATENCY,
+    MEMORY,
+    OF_FLOWS,
+    UTILIZATIONS,
+)
 from .._base.described import EVENTS
 from .._base.text import percent
 from .._store import records
@@ -32,6 +41,7 @@ from .._subjects import balance, flows, load
 from .._subjects.subject import Tables, once
 from . import batches, flow_caveats
 from . import samples as all_samples
+from .capacity_metrics import CapacityMetrics
 from .conditions import BUSIEST_NODE, OF_EVENTS, Clause, Term, is_host, split_variants
 from .flow_metrics import FlowMetrics
 from .intervals import Spread
@@ -55,6 +65,17 @@ class Evaluator:
     def flows(self) -> FlowMetrics:
         """The metrics of flows."""
         return FlowMetrics(self.tables, self.samples)
+
+    @cached_property
+    def capacities(self) -> CapacityMetrics:
+        """The metrics of capacities."""
+        return CapacityMetrics(self.tables, self.samples)
+
+    def is_capacity(self, term: Term) -> bool:
+        """Return whether a term is a capacity, and not a value of that name that is recorded."""
+        return term.quantity == CAPACITY and not any(
+            metric.is_recorded for metric in self.find(term)
+        )
 
     def find_judged(self, clause: Clause) -> list[Metric]:
         """Return the metrics that must meet a clause. Fast subscribers must not hide slow ones."""
@@ -80,6 +101,8 @@ class Evaluator:
             return [self._of_events(term.subject)]
         elif term.quantity in DISORDER:
             return self._of_disorder(term)
+        elif term.quantity == CAPACITY:
+            return self._of_capacity(term)
         if found or not (term.subject or term.quantity not in GENERAL or term.quantity == MEMORY):
             return found
         return self._of_ending(f"{term.subject}.{term.quantity}".lstrip("."), term.statistic)
@@ -88,6 +111,8 @@ class Evaluator:
         """Return a statistic of a row of the summary; by default the one that it declares."""
         definition = row.definition
         statistic = statistic or definition.statistic
+        if row.family is definitions.CAPACITIES:
+            return self.capacities.from_load(row.name.rpartition(".")[0], statistic)
         if row.family is not definitions.RECORDS:
             if metric := self.flows.of_row(row.family.table, row.name, statistic):
                 return metric
@@ -186,13 +211,19 @@ class Evaluator:
         of_group = f"{term.subject}.message.{term.quantity}"
         return recorded or named or self._of_ending(of_group, term.statistic)
 
+    def _of_capacity(self, term: Term) -> list[Metric]:
+        """Return the capacities of loads, unless a program records a value of that name."""
+        recorded = self._of_ending(f"{term.subject}.{CAPACITY}".lstrip("."), term.statistic)
+        return recorded or self.capacities.find(term.subject, term.statistic)
+
     def _of_ending(self, ending: str, statistic: str) -> list[Metric]:
-        """Return the rows whose names end with some dotted steps."""
+        """Return the rows of the runs as written whose names end with some dotted steps."""
         ending = ending.lower()
         rows = [
             row
             for row in self.samples.by_table.values()
             if f".{row.name.lower()}".endswith(f".{ending}")
+            and row.family is not definitions.CAPACITIES
         ]
         rows = [row for row in rows if row.name in self._listed] or rows
         if not rows:  # a count of which nothing happened
@@ -202,6 +233,7 @@ class Evaluator:
             ]
             names = [name for name in names if not PLACEHOLDER.search(name)]
             rows = [row for name in dict.fromkeys(names) if (row := self.samples.find(name))]
+            rows = [row for row in rows if row.family is not definitions.CAPACITIES]
         metrics = [self.of_row(row, statistic) for row in rows]
         if len(metrics) == 1:
             return metrics

@@ -62,9 +62,16 @@ class Sample:
     caveat: str = ""  # why the values are unreliable
     quantity: Quantity | None = None  # that has the values, with their rows
 
+    @property
+    def is_lower_bound(self) -> bool:
+        """Whether its statistics are only lower bounds."""
+        return bool(self.quantity and self.quantity.is_lower_bound)
+
     @cached_property
     def statistics(self) -> dict[str, float]:
         """The columns of summary.csv."""
+        if self.is_lower_bound:
+            return {**describe(self.values, self.runs), "ci95": math.nan}
         if self.whole:
             return self.whole.describe(self.values)
         return describe(self.values, self.runs, self.weights)
@@ -118,6 +125,7 @@ class Sample:
             unended=self._tell_unended() if math.isinf(number) else "",
             caveats=[Caveat(self.caveat)] if self.caveat else [],
             spread=Spread.of(number, statistic, list(runs.values()), sizes),
+            is_lower_bound=self.is_lower_bound,
         )
 
     def _half_width(self, statistic: str, number: float, of_runs: list[float]) -> float:
@@ -129,7 +137,12 @@ class Sample:
         if statistic == "mean":
             return self.statistics["ci95"]
         share = share_of(statistic)
-        if share is None or len(of_runs) < 2 or not all(map(math.isfinite, of_runs)):
+        if (
+            share is None
+            or self.is_lower_bound
+            or len(of_runs) < 2
+            or not all(map(math.isfinite, of_runs))
+        ):
             return math.nan
         half = half_width(of_runs)
         if half <= ROUNDING * abs(number):  # nothing is random
@@ -155,6 +168,10 @@ class Row:
     family: Family
     definition: Definition
     samples: dict[int, Sample]  # by point
+
+    def name_at(self, point: int) -> str:
+        """Return its name in summary.csv, where a lower bound must not pass for a value."""
+        return self.name + definitions.OVER if self.samples[point].is_lower_bound else self.name
 
 
 class Samples:

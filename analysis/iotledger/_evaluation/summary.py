@@ -21,8 +21,8 @@ from . import samples
 def summarise(tables: Tables) -> pd.DataFrame:
     """The summary of a sweep's tables."""
     swept = cells(tables.points)
-    rows = [{"point": point, **swept[point], "quantity": row.name, "unit": row.unit, **row.samples[point].statistics}
-            for point, row in samples.of(tables).listed]
+    rows = [{"point": point, **swept[point], "quantity": row.name_at(point), "unit": row.unit,
+             **row.samples[point].statistics} for point, row in samples.of(tables).listed]
     summary = pd.DataFrame(rows, columns=["point", *swept[tables.points[0].number], "quantity", "unit", *COLUMNS])
     return summary if rows else summary.astype(dict.fromkeys(COLUMNS, float))
 

@@ -26,7 +26,8 @@ class Status(enum.Enum):
 
     EXACT = "exact"  # for this run
     ZERO = "zero"  # because nothing of the kind happened
-    BOUND = "bound"  # a wait never ended, or what the value leaves out would make it worse
+    # A wait never ended, what the value leaves out would make it worse, or it is "over N".
+    BOUND = "bound"
     UNRELIABLE = "unreliable"
     NOT_APPLICABLE = "not applicable"
 
@@ -92,6 +93,15 @@ class Value:
     """If it is the throughput of an open loop: the mean rate that was offered [1/s]."""
     attempts: int = 0
     """If it is a share: of how many."""
+    is_lower_bound: bool = False
+    """Whether the true value is higher, by an unknown amount: it is "over N"."""
+    full: str | None = None
+    """If it is a capacity: the resource or queue that was full at it; empty if none was."""
+
+    @property
+    def is_capacity(self) -> bool:
+        """Whether trials at other loads have measured it."""
+        return self.full is not None
 
     @property
     def trials(self) -> int:
@@ -123,6 +133,8 @@ class Value:
 
     def interval(self, confidence: float = PRINTED) -> Interval:
         """Return the interval of the long-run figure: that of chance, widened by the caveats."""
+        if self.is_lower_bound:
+            return Interval(self.chance(confidence).low, math.inf)
         low = min([self.number, *(caveat.low for caveat in self.caveats)])
         high = max([self.number, *(caveat.high for caveat in self.caveats)])
         if math.isfinite(self.number):
@@ -161,7 +173,8 @@ class Value:
     @property
     def unreliable(self) -> str:
         """Why a longer run may give a very different number; empty if nothing suggests that."""
-        doubts = self.doubts(PRINTED) if self.number > 0 else self.caveats
+        is_estimate = self.number > 0 and not self.is_lower_bound
+        doubts = self.doubts(PRINTED) if is_estimate else self.caveats
         return next((caveat.reason for caveat in doubts if caveat.is_wide), "")
 
     @property
@@ -172,7 +185,7 @@ class Value:
     @property
     def status(self) -> Status:
         """The most important thing to know about the number."""
-        if self.unended or self.left_out:
+        if self.unended or self.left_out or self.is_lower_bound:
             return Status.BOUND
         if math.isnan(self.number):
             return Status.NOT_APPLICABLE
@@ -208,6 +221,7 @@ class Metric:
     is_sequential: bool = False  # whether its operations run one after another
     to: str = ""  # the subscribers to which its operations are limited, if any
     is_end_to_end: bool = False  # as `Activity` has it
+    is_capacity: bool = False  # whether trials at other loads have measured it, and not the runs
 
     def glance(self, point: int, runs: Sequence[int]) -> Value:
         """Return the value of all runs of a point, but perhaps without intervals and caveats.

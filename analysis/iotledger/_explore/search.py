@@ -42,6 +42,7 @@ from .space import Space
 from .trials import Budget, Strategy, try_schedules
 
 SUMMARY = "explore.json"  # in the output folder
+USE_THROUGHPUT = "explore measures no capacity, so name the throughput or the loss instead"
 EXAMINED_SCHEDULES = 20  # whose faults are left out one by one after a pass
 UNFORKED_SCHEDULES = 2  # the last ones, which are run again to check the forks
 
@@ -79,6 +80,11 @@ class Search:
         conditions.refuse_errors(scenario)
         if quantity:
             conditions.refuse_term(quantity, scenario, "--worst")
+            worst = [conditions.parse_term(quantity)]
+            conditions.refuse_trials(worst, scenario.core, "--worst", USE_THROUGHPUT)
+        clauses = conditions.parse_requirement(read_heading(scenario.to_yaml()).requirement)
+        terms = [clause.term for clause in clauses]
+        conditions.refuse_trials(terms, scenario.core, "require", USE_THROUGHPUT)
         profile_facts.refuse_errors(scenario.to_yaml())
         has_check = any(kind == "check" for kind, *_ in scenario.core.own_parts)
         if not (has_check or quantity or read_heading(scenario.to_yaml()).requirement):

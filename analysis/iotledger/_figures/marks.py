@@ -10,11 +10,14 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import Collection, Iterable, Mapping, Sequence
 
+from .._base.text import over
+
 
 class Symbol(enum.Enum):
     """A fact about a point. Where a marker can show only one, it shows the first."""
 
     BEST = "★", "best", "star", "*"
+    LOWER_BOUND = "↑", "lower bound", "arrow-up", r"$\uparrow$"
     OVERLOADED = "▲", "overloaded", "triangle-up", "^"
     FAILS = "✕", "fails", "x", "X"
     FAILURES = "○", "some operations fail", "circle-open", "o"
@@ -46,11 +49,18 @@ class Mark:
     @property
     def outcome(self) -> str:
         """Those of its words that the terminal has as marks."""
-        return ", ".join(symbol.words for symbol in self.symbols if symbol is not Symbol.FAILURES)
+        of_value = (Symbol.FAILURES, Symbol.LOWER_BOUND)
+        return ", ".join(symbol.words for symbol in self.symbols if symbol not in of_value)
+
+    def qualify(self, value: str) -> str:
+        """Return a value, such as `over 500/s` if it is a lower bound."""
+        return over(value) if Symbol.LOWER_BOUND in self.symbols else value
 
     def write(self, value: str) -> str:
         """Return a value with the symbols, such as `670 ms ✕`, or only these if it is withheld."""
-        return self.characters if self.is_withheld else f"{value} {self.characters}".strip()
+        if self.is_withheld:
+            return self.characters
+        return f"{self.qualify(value)} {self.characters}".strip()
 
     def label(self, name: str) -> str:
         """Return a name for a legend that has no key of symbols, such as `40ms (overloaded)`."""
@@ -68,6 +78,8 @@ class Marks:
     """Each point with the flows of which some operations fail."""
     is_by_flow: bool = False
     """Whether a mark says only what holds for the value's own flow."""
+    capacities: Mapping[tuple[int, str], bool] = field(default_factory=dict)
+    """Whether each capacity is a lower bound, by its point and its name in the summary."""
 
     def by_flow(self) -> Marks:
         """Return the marks for a plot that compares the flows of one point."""
@@ -81,6 +93,8 @@ class Marks:
         """
         place = (point, quantity.rpartition(".")[0] or flow)
         symbols = [symbol for symbol in Symbol if point in self.points.get(symbol, ())]
+        if (point, quantity) in self.capacities:
+            return self.at_capacity(point, self.capacities[point, quantity])
         is_overloaded = Symbol.OVERLOADED in symbols and place not in self.stable_rounds
         if self.is_by_flow:
             symbols = [Symbol.OVERLOADED] if is_overloaded else []
@@ -88,6 +102,13 @@ class Marks:
         if is_elapsed and not symbols and place in self.failing_flows:
             symbols.append(Symbol.FAILURES)
         return Mark(tuple(symbols), is_elapsed and is_overloaded)
+
+    def at_capacity(self, point: int, is_lower_bound: bool) -> Mark:
+        """Return the mark of a capacity, about which the overload of its point says nothing."""
+        symbols = set(self.at(point).symbols) - {Symbol.OVERLOADED}
+        if is_lower_bound:
+            symbols.add(Symbol.LOWER_BOUND)
+        return Mark(tuple(symbol for symbol in Symbol if symbol in symbols))
 
 
 @dataclass(frozen=True)

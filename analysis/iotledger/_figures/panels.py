@@ -289,7 +289,9 @@ def lines(
     for curve, colour, texts in stretches:
         values = [curve.values[text] / factor for text in texts]
         tooltips = [
-            f"{literal(text)}: {amount(curve.values[text], unit, is_share)}" for text in texts
+            f"{literal(text)}: "
+            + curve.mark(text).qualify(amount(curve.values[text], unit, is_share))
+            for text in texts
         ]
         trace = {
             "type": "scatter",

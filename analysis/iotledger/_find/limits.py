@@ -76,6 +76,9 @@ class Search:
         conditions.refuse_errors(scenario)
         precision = read_heading(scenario.to_yaml()).precision
         self.clauses = conditions.parse(condition)
+        terms = [clause.term for clause in self.clauses]
+        hint = "to see how the capacity depends on a key, sweep that key with iot-ledger run"
+        conditions.refuse_trials(terms, scenario.core, "condition", hint)
         self.key = Key.of(scenario, key)
         of_battery = [clause for clause in self.clauses if clause.quantity == BATTERY]
         for clause in of_battery:

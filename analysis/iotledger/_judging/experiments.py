@@ -36,8 +36,11 @@ class Goal:
 
 
 def misses_condition(judgment: Judgment) -> bool:
-    """Return whether a point fails a clause. The scenario's `check` has no figure to improve."""
-    return any(check.fails for check in judgment.checks)
+    """Return whether a point fails a clause that one further run can measure.
+
+    The scenario's `check` has no figure to improve, and a capacity takes trials of its own.
+    """
+    return any(check.fails and not check.is_capacity for check in judgment.checks)
 
 
 def find_troubled(judgments: Mapping[int, Judgment]) -> int | None:
@@ -90,7 +93,7 @@ def _list_figures(reader: Reader, tables: Tables, heading: Heading) -> Iterator[
     figures = [selection.lead(selection.end_to_end(entry)) for entry in entries if entry]
     figures = [figure for figure in figures if figure.evaluated and figure.measure != STAGE]
     yield from (figure for figure in figures if figure.unit == "s")
-    yield from (figure for figure in figures if figure.better)
+    yield from (figure for figure in figures if figure.better and not figure.is_capacity)
 
 
 def _to_goal(figure: Figure) -> Goal:

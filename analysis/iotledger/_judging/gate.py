@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from itertools import product
 from typing import Callable, NamedTuple, Self, Sequence
 
-from .._base.definitions import GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL
+from .._base.definitions import CAPACITY, GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL
 from .._base.extra_fields import ExtraFields
 from .._base.text import listed, noun, tell_interval
 from .._evaluation import conditions
@@ -48,6 +49,8 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         "decisive",
         "pooled",
         "overload",
+        "is_capacity",
+        "is_lower_bound",
     )
 
     label: str = ""  # of the metric that has the value
@@ -57,6 +60,8 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     decisive: Check | None = None  # of the run and flow with the worst `judged`
     pooled: Value | None = None  # with `precision`: the value of all runs. `run` is then 0
     overload: str = ""  # with `precision`: the queue that grows, for which every clause fails
+    is_capacity: bool = False  # whether it is about trials at other loads, and not about the runs
+    is_lower_bound: bool = False  # whether the true value is higher, by an unknown amount
 
     def __new__(
         cls,
@@ -72,12 +77,15 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         decisive: Check | None = None,
         pooled: Value | None = None,
         overload: str = "",
+        is_capacity: bool = False,
+        is_lower_bound: bool = False,
     ) -> Self:
         check = tuple.__new__(cls, (clause, value, run, error, flow))
         vars(check).update(
             label=label, unended=unended, left_out=left_out, caveat=caveat, decisive=decisive
         )
         vars(check).update(pooled=pooled, overload=overload)
+        vars(check).update(is_capacity=is_capacity, is_lower_bound=is_lower_bound)
         return check
 
     @property
@@ -99,8 +107,13 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
 
     @property
     def is_undecided(self) -> bool:
-        """Whether the runs of `precision` allow both verdicts."""
-        return bool(self.pooled and self.caveat)
+        """Whether the runs of `precision`, or a lower bound, allow both verdicts."""
+        return bool(self.pooled and self.caveat) or self.is_beyond_trials
+
+    @property
+    def is_beyond_trials(self) -> bool:
+        """Whether its value is a lower bound that does not reach the bound of the clause."""
+        return self.is_lower_bound and self.clause.holds(self.value) != self.clause.holds(math.inf)
 
     @property
     def fails(self) -> bool:
@@ -140,15 +153,24 @@ def judge(
     }
     found: dict[int, list[Check]] = {point: [] for point in evaluator.tables.runs}
     for clause, of_clause in zip(clauses, metrics):
+        is_capacity = evaluator.is_capacity(clause.term)
+        if clause.quantity == CAPACITY and not is_capacity:
+            clause = _as_recorded(clause)
         error = _tell_mismatch(evaluator, clause, of_clause)
         for point, runs in evaluator.tables.runs.items():
             if error:
-                found[point].append(Check(clause, math.nan, runs[0], error))
+                check = Check(clause, math.nan, runs[0], error)
             elif gap := _check_gap(evaluator, clause, of_clause, point):
-                found[point].append(gap)
+                check = gap
             else:
-                found[point].append(check_point(clause, of_clause, limited, point, runs))
+                check = check_point(clause, of_clause, limited, point, runs)
+            found[point].append(check._replace(is_capacity=is_capacity))
     return found
+
+
+def _as_recorded(clause: Clause) -> Clause:
+    """Return a clause without the unit that was assumed before the runs."""
+    return clause if clause.written.unit else replace(clause, unit="1")
 
 
 def _check_gap(
@@ -194,6 +216,8 @@ def _check_point(
         for metric, value in pooled
         if value.count
     )
+    if worst.is_beyond_trials:
+        return worst._replace(flow="")
     if worst.passed:  # any flow may be the one that a longer run would fail
         return worst._replace(flow="", caveat=next(filter(None, doubts), ""))
     fails_by_left_out = any(
@@ -225,6 +249,7 @@ def check_value(clause: Clause, metric: Metric, value: Value, run: int, limited:
         label=metric.label,
         unended=value.unended,
         left_out=value.in_flight if is_excused and value.count else value.left_out,
+        is_lower_bound=value.is_lower_bound,
     )
 
 
@@ -251,22 +276,25 @@ def tell_doubt(clause: Clause, value: Value, verdict: bool, confidence: float = 
     return ""
 
 
-def _badness(check: Check) -> tuple[bool, float, float]:
+def _badness(check: Check) -> tuple[bool, bool, float, float]:
     """Order checks by their values, unless only what a value leaves out makes its check fail."""
     sign = 1 if check.clause.is_upper else -1
     value = math.inf if math.isnan(check.value) else sign * check.value
-    return not check.passed, value, sign * check.judged
+    return check.fails, not check.passed, value, sign * check.judged
 
 
-def judged_badness(check: Check) -> tuple[bool, float]:
+def judged_badness(check: Check) -> tuple[bool, bool, float]:
     """Order checks by the numbers that decide."""
     if math.isnan(check.judged):
-        return True, -math.inf
-    return not check.passed, check.judged if check.clause.is_upper else -check.judged
+        return True, True, -math.inf
+    judged = check.judged if check.clause.is_upper else -check.judged
+    return check.fails, not check.passed, judged
 
 
 def _tell_mismatch(evaluator: Evaluator, clause: Clause, metrics: Sequence[Metric]) -> str:
     """Say why a clause cannot be judged in this result; empty if it can."""
+    if not metrics and clause.quantity == CAPACITY:
+        return f"{clause.text}: {evaluator.capacities.explain_missing(clause.subject)}"
     if not metrics:
         choices = ", ".join(dict.fromkeys(evaluator.choices(clause.term)))
         is_general = clause.quantity in GENERAL and clause.quantity != MEMORY

@@ -26,7 +26,10 @@ def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Che
     for point, checks in found.items():
         # A growing queue has no long-run figures, whereas one that sheds work has them.
         if (overload := find_overload(evaluator.tables, point)) and overload.is_unbounded:
-            found[point] = [check._replace(overload=overload.reason, caveat="") for check in checks]
+            found[point] = [
+                check if check.is_capacity else check._replace(overload=overload.reason, caveat="")
+                for check in checks
+            ]
     return found
 
 
@@ -54,7 +57,7 @@ def _check_point(
         checks.append(check._replace(caveat=caveat, pooled=value))
     if not checks:
         return Check(clause, math.nan, 0, f"{clause.text}: no run has a value of it")
-    worst = max(checks, key=lambda check: (check.fails, gate.judged_badness(check)))
+    worst = max(checks, key=gate.judged_badness)
     return worst if worst.fails and len(metrics) > 1 else worst._replace(flow="")
 
 

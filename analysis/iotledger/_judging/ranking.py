@@ -70,10 +70,12 @@ def choose(
         return None
     figure = selection.join_worst(figures, choice)
     failures = {point: _bound_failures(judgment) for point, judgment in judgments.items()}
+    if figure.is_capacity:  # the failures of the runs as written say nothing about it
+        failures = dict.fromkeys(judgments, Interval(0.0, 1.0))
     contests = []
     for rivals in group_by(judgments, given):
         ranked = in_order(figure, rivals, is_descending=not choice.is_lowest)
-        excluded = _exclude(ranked, choice, judgments, failures)
+        excluded = _exclude(ranked, choice, judgments, failures, figure.is_capacity)
         admitted = [point for point in ranked if point not in excluded]
         if choice.is_lowest:
             admitted = [point for point in admitted if point not in figure.unended]
@@ -88,12 +90,13 @@ def _exclude(
     choice: Choice,
     judgments: Mapping[int, Judgment],
     failures: Mapping[int, Interval],
+    is_capacity: bool,
 ) -> dict[int, Exclusion]:
     """Return the points that may not win.
 
-    A winner passes. Unless the quantity is a throughput, it is not overloaded either, and no other
-    has fewer failures, since failures shorten a latency and save work. A condition that limits the
-    loss replaces that last rule.
+    A winner passes. Unless the quantity is a throughput or a capacity, it is not overloaded either,
+    and no other has fewer failures, since failures shorten a latency and save work. A condition
+    that limits the loss replaces that last rule.
     """
     quantity = choice.term.quantity
     excluded = {}
@@ -102,7 +105,7 @@ def _exclude(
             excluded[point] = Exclusion.UNDECIDED
         elif judgments[point].verdict is Verdict.FAILS:
             excluded[point] = Exclusion.FAILS
-        elif judgments[point].overload and quantity != THROUGHPUT:
+        elif judgments[point].overload and quantity != THROUGHPUT and not is_capacity:
             excluded[point] = Exclusion.OVERLOADED
     left = [point for point in points if point not in excluded]
     limits_loss = any(
@@ -142,6 +145,8 @@ def are_tied(figure: Figure, one: int, other: int) -> bool:
     """Return whether two points have the same value, or intervals that do not distinguish them."""
     if rounded(figure, one) == rounded(figure, other):
         return True
+    if not {one, other}.isdisjoint(figure.lower_bounds):
+        return not differ(figure, one, other)
     if not has_interval(figure, one) or not has_interval(figure, other):
         return False
     return not differ(figure, one, other)
@@ -175,6 +180,8 @@ def differ(figure: Figure, one: int, other: int) -> bool:
     if first.high < second.low or second.high < first.low:
         return True
     if figure.is_staged:  # its points have different numbers of runs
+        return False
+    if not {one, other}.isdisjoint(figure.lower_bounds):
         return False
     runs, other_runs = figure.evaluated[one].runs, figure.evaluated[other].runs
     pairs = [(runs[run], other_runs[run]) for run in runs if run in other_runs]

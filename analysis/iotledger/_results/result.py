@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, Iterable
 import yaml
 
 from .._base.described import TABLES
-from .._store import cpp_results, manifest
+from .._store import capacity_table, cpp_results, manifest
 
 if TYPE_CHECKING:
     import pandas
@@ -105,6 +105,7 @@ class Result:
     waits = _described("waits")
     messages = _described("messages")
     checks = _described("checks")
+    capacities = _described("capacities")
 
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         """Opens the finished result in a folder.
@@ -351,7 +352,8 @@ class Result:
             path = path.with_suffix(".parquet")
         written = self.manifest["files"].get(path.name)
         if written is None:
-            raise FileNotFoundError(f"{self.folder}: this result has no {path.name}")
+            hint = "; to measure it, ask for the capacity in the key answer" if name == capacity_table.TABLE else ""
+            raise FileNotFoundError(f"{self.folder}: this result has no {path.name}{hint}")
         manifest.check_file(path, written)
         texts = columns.texts_of(point["values"] for point in self.manifest.get("points", ()))
         recorded = parquet.recorded_types(path) if name == records.TABLE else {}

@@ -23,7 +23,7 @@ from .._base.heading import read_heading
 from .._base.points import Point, file_name
 from .._base.progress import Progress
 from .._base.text import listed
-from .._evaluation import conditions
+from .._evaluation import conditions, evaluator
 from .._evaluation.conditions import Clause
 from .._judging import advice as advice_file
 from .._judging import candidates, experiments
@@ -201,7 +201,7 @@ def advise_sweep(
 
     @param is_forced whether there is no budget, and the slowest point stands in if all are fine
     """
-    clauses = _read_clauses(scenario)
+    clauses = _read_clauses(scenario, tables, is_forced)
     judgments = judge(tables, clauses)
     number = experiments.find_troubled(judgments)
     if not number and not is_forced:
@@ -215,7 +215,7 @@ def advise_sweep(
 def advise_run(scenario: Scenario, folder: Path, run: int) -> None:
     """Add advice to the result of a single run, whatever it costs."""
     tables = Tables(folder)
-    clauses = _read_clauses(scenario)
+    clauses = _read_clauses(scenario, tables, is_forced=True)
     judgment = judge(tables, clauses)[1]
     baseline = Baseline(scenario, clauses, tables, tables.points[0], judgment, {run: folder})
     if advice := Experimenter(folder).try_keys(baseline, math.inf):
@@ -224,8 +224,17 @@ def advise_run(scenario: Scenario, folder: Path, run: int) -> None:
         manifest.write(folder, facts, [*facts["files"], advice_file.FILE], facts["files"])
 
 
-def _read_clauses(scenario: Scenario) -> Sequence[Clause]:
-    return conditions.parse_requirement(read_heading(scenario.to_yaml()).requirement)
+def _read_clauses(scenario: Scenario, tables: Tables, is_forced: bool) -> Sequence[Clause]:
+    """Return the clauses that one further run can measure.
+
+    @param is_forced whether the user has asked for advice, and so is told of the others
+    """
+    clauses = conditions.parse_requirement(read_heading(scenario.to_yaml()).requirement)
+    measured = [clause for clause in clauses if not evaluator.of(tables).is_capacity(clause.term)]
+    if is_forced and len(measured) < len(clauses):
+        line = "the advice leaves out the capacity; to see whether a key raises it, sweep that key"
+        warn_caller([line], UserWarning)
+    return measured
 
 
 def _has_real_programs(scenario: Scenario) -> bool:

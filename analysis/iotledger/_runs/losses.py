@@ -32,6 +32,15 @@ def find(
     @param difference what `folders.describe_difference` says of the folder
     @param is_study whether `precision` takes the runs of the plan's points into its stages
     """
+    for run, loss in _find_runs(plan, replace, changed, difference, is_study):
+        yield loss
+        yield from deletions.find_trials([run])
+
+
+def _find_runs(
+    plan: Plan, replace: bool, changed: Pairs | None, difference: str, is_study: bool
+) -> Iterator[tuple[Path, Loss]]:
+    """Yield the folder of each run that goes, with the reason."""
     points = {point.folder: point for point in plan.points}
     tasks = {Path(task.folder): task for task in plan.tasks}
     staged = folders.identify_runs((plan.out / STAGES).glob(f"*/{folders.POINTS}/run*"))
@@ -40,18 +49,18 @@ def find(
             continue  # it is a link to a run of a stage, and shares its fate
         point, task = points.get(run.parent.name), tasks.get(run)
         if not point:
-            yield Loss(Reason.OTHER_SCENARIO, difference)
+            yield run, Loss(Reason.OTHER_SCENARIO, difference)
         elif task and not is_study:
             if not is_done(task, contents=False) and (loss := _explain(plan, task, changed)):
-                yield loss
+                yield run, loss
         elif replace or is_study:
             found = folders.compare_runs([run], plan.resolved[point.number], plan.inputs)
             if found and found.said:
-                yield Loss(Reason.OTHER_SCENARIO, folders.describe_first(found.said))
+                yield run, Loss(Reason.OTHER_SCENARIO, folders.describe_first(found.said))
             elif not is_study and int(run.name.removeprefix("run")) > (
                 point.runs or plan.repetitions
             ):
-                yield Loss(Reason.SURPLUS)
+                yield run, Loss(Reason.SURPLUS)
 
 
 def find_merged(plan: Plan, difference: str) -> list[Loss]:
@@ -66,8 +75,8 @@ def find_merged(plan: Plan, difference: str) -> list[Loss]:
 
 def find_staged(stages: Iterable[Path], difference: str) -> list[Loss]:
     """Return the losses that removing some stages of `precision` brings."""
-    count = sum(len(deletions.list_runs(stage)) for stage in stages)
-    return [Loss(Reason.OTHER_SCENARIO, difference)] * count
+    runs = [run for stage in stages for run in deletions.list_runs(stage)]
+    return [Loss(Reason.OTHER_SCENARIO, difference)] * len(runs) + deletions.find_trials(runs)
 
 
 def _explain(plan: Plan, task: Task, changed: Pairs | None) -> Loss | None:

@@ -21,12 +21,13 @@ from .._base.heading import read_heading
 from .._base.points import Point, expand
 from .._base.progress import Progress
 from .._results import merge
-from .._store import deletions, folders, former_defaults
+from .._store import capacity_table, deletions, folders, former_defaults
 from .._store.inputs import STAGES
 from .._store.stored import Pairs
-from . import executors, losses, releases, stage_folders, sweeps
+from . import capacity_step, executors, losses, releases, stage_folders, sweeps
 from .fork_server import SERVERS
-from .sweeps import Plan
+from .sweeps import Measurer, Plan
+from .workers import Task
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
@@ -45,6 +46,7 @@ def execute(
     progress: Callable[[], Progress | None] = lambda: None,
     may_replace: bool = False,
     answer: Callable[..., None] | None = None,
+    measure: Measurer | None = None,
 ) -> Tables:
     """Does what `sweeps.execute` does, with the runs that the scenario's `precision` asks for.
 
@@ -53,7 +55,7 @@ def execute(
     @param progress returns a display for each stage
     """
     if not read_heading(plan.scenario_yaml).precision:
-        return sweeps.execute(plan, jobs, executor, progress(), may_replace, answer)
+        return sweeps.execute(plan, jobs, executor, progress(), may_replace, answer, measure)
     planner = partial(planner, diagnostics=plan.tasks[0].warnings)
     if cores := plan.tasks[0].cores:
         jobs = jobs or max(executors.default_jobs() // cores, 1)
@@ -66,7 +68,14 @@ def execute(
             staged = (plan.out / STAGES).glob(f"*/{folders.POINTS}/run*") if plan.keep else ()
             earlier = folders.identify_runs(staged)
             study = _make_study(scenario, plan)
-            stages = _run_stages(study, plan, planner, run_stages)
+            measured: dict[tuple[int, int], Task] = {}
+
+            def finish_stages(plans: Sequence[Plan]) -> None:
+                run_stages(plans)
+                if measure:
+                    _measure(plans, study, measured, lambda tasks: measure(tasks, jobs, executor))
+
+            stages = _run_stages(study, plan, planner, finish_stages)
             points = [_at_stage(point, study) for point in plan.points]
             final = replace(planner(plan.out, points=points), scenario_yaml=plan.scenario_yaml)
             stage_folders.link_last_runs(stages, final)
@@ -78,6 +87,27 @@ def execute(
                 ]
                 releases.announce_mixture(plan.out, final.tasks, added)
             return sweeps.publish(final, answer)
+
+
+def _measure(
+    plans: Sequence[Plan],
+    study: Study,
+    measured: dict[tuple[int, int], Task],
+    measure: Callable[[Sequence[Task]], None],
+) -> None:
+    """Gives the runs of some stages their capacities, which do not depend on a run's length.
+
+    @param measured the first run of each point and number, which has the trials; it is added to
+    """
+    tasks = [task for plan in plans for task in plan.tasks]
+    first = [task for task in tasks if (task.point, task.run) not in measured]
+    measured.update({(task.point, task.run): task for task in first})
+    measure(first)
+    for task in first:
+        if (Path(task.folder) / capacity_table.FILE).is_file():
+            study.courses[task.point].pay_trials(capacity_step.estimate_seconds(Path(task.folder)))
+    for task in set(tasks).difference(first):
+        capacity_table.copy(Path(measured[task.point, task.run].folder), Path(task.folder))
 
 
 def _make_study(scenario: Any, plan: Plan) -> Study:

@@ -32,6 +32,7 @@ from .._store import cpp_results, deletions, folders, manifest, profile_facts, t
 from .._store.deletions import Loss, Reason
 from .._store.inputs import Inputs, add_modules, leave_out_present
 from . import run_warnings, speedups
+from .capacity_step import CapacityStep, Run
 from .scenario import Scenario, ScenarioLike
 from .session import Session
 
@@ -52,7 +53,8 @@ def run(scenario: ScenarioLike, run: int = 1,
         print(result.summary)
 
     A Python process simulates only one run at a time, but the run does not block its other threads. Ctrl-C stops the
-    run. Warnings are issued as `ScenarioWarning`.
+    run. Warnings are issued as `ScenarioWarning`. If `answer`, `require` or `best` names a `capacity`, further runs
+    measure it, in processes of their own.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
@@ -91,11 +93,14 @@ def run(scenario: ScenarioLike, run: int = 1,
         for source, callback in (on or {}).items():
             simulation.on(source, callback)
         result = simulation.finish()
+    step = CapacityStep(scenario, lambda: {1: scenario.at_point({})})
+    step.measure([Run(1, run, result.folder)])
+    warn_caller(step.describe_errors())
     if advice:
         from .advising import advise_run
 
         advise_run(scenario.at_point({}), result.folder, run)
-        result.manifest = manifest.load(result.folder)
+    result.manifest = manifest.load(result.folder)
     return result
 
 
@@ -290,6 +295,9 @@ def _announce_losses(folder: Path, inputs: Inputs, run: int, digest: str) -> boo
 def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:
     """Puts the files of a run in the place of an older one's."""
     trace_files.remove(folder, {manifest.identify(facts)})
+    deletions.announce(folder, deletions.find_trials(deletions.list_runs(folder)))
+    if folders.identify_runs([folder]) != {manifest.identify(facts)}:
+        folders.remove_trials(folder)
     cpp_results.forget(folder)
     folders.remove_listed(folder)
     folders.remove_points(folder, {})

@@ -12,7 +12,7 @@ from typing import Sequence
 
 from .._base import interrupts
 from .._base.points import Point
-from .._store import folders, manifest
+from .._store import capacity_table, folders, manifest
 from .._store.inputs import STAGES
 from .._store.stored import Pairs
 from . import sweeps
@@ -59,6 +59,8 @@ def link_last_runs(stages: Sequence[Plan], final: Plan) -> None:
     for task in missing:
         shutil.rmtree(task.folder, ignore_errors=True)
         _link_run(Path(sources[task.point, task.run]), Path(task.folder))
+    for task in set(final.tasks).difference(missing):
+        capacity_table.copy(Path(sources[task.point, task.run]), Path(task.folder))
 
 
 def _link_run(source: Path, target: Path) -> None:

@@ -56,18 +56,23 @@ def find_need(tables: Tables, heading: Heading) -> Need:
     judgment = _judge(tables, heading)
     if judgment.violation:
         return Need.NOTHING
-    if judgment.overload and judgment.overload.is_unbounded:
+    checks = judgment.checks
+    is_growing = bool(judgment.overload and judgment.overload.is_unbounded)
+    if is_growing and any(check.overload for check in checks):
         return Need.CONFIRMATION
-    if checks := judgment.checks:
-        if any(check.fails and not check.error for check in checks):
-            return Need.NOTHING
-        values = [check.pooled for check in checks if check.pooled and check.is_undecided]
+    if any(check.fails and not check.error for check in checks):
+        return Need.NOTHING
+    if checks:
+        open_checks = [check for check in checks if not check.is_beyond_trials]
+        values = [check.pooled for check in open_checks if check.pooled and check.is_undecided]
     else:
         figures = selection.choose_figures(tables, heading)
         imprecise = [
             figure for figure in figures if not figure.is_precise(point, heading.precision)
         ]
         values = [figure.evaluated[point] for figure in imprecise]
+    if is_growing and not any(value.is_capacity for value in values):
+        return Need.NOTHING if checks else Need.CONFIRMATION
     return _choose_need(tables, values)
 
 
@@ -123,6 +128,8 @@ def find_open_contests(
 def _choose_need(tables: Tables, values: Sequence[Value]) -> Need:
     if not values:
         return Need.NOTHING
+    if any(value.is_capacity for value in values):  # its trials have their own length
+        return Need.REPETITIONS
     for value in values:
         whole, chance = value.interval(PRINTED), value.chance(PRINTED)
         if whole.high - whole.low > 2 * (chance.high - chance.low):  # caveats are most of it
@@ -142,6 +149,16 @@ class Course:
     scenario: Any  # with the length of the present stage
     runs: int
     left: float  # [s] of estimated CPU time
+    trials: float = 0.0  # [s] of the same that the capacities of its runs have cost
+
+    def pay_trials(self, seconds: float) -> None:
+        """Takes what the capacities of a run have cost [s] from the budget."""
+        self.trials += seconds
+        self.left -= seconds
+
+    def can_repeat(self) -> bool:
+        """Return whether the budget allows as many runs again, with their capacities."""
+        return self.runs * expected_seconds(self.scenario) + self.trials <= self.left
 
     def can_pay(self, scenario: Any) -> bool:
         """Return whether the budget allows as many new runs of a scenario as the stage has."""
@@ -180,8 +197,7 @@ class Study:
 
     def is_spent(self, point: int) -> bool:
         """Return whether its budget allows a point no further stage."""
-        course = self.courses[point]
-        return not course.can_pay(course.scenario)
+        return not self.courses[point].can_repeat()
 
     def advance(self, needs: Mapping[int, Need]) -> list[int]:
         """Goes on to the next stages. @return the points that have a new one"""

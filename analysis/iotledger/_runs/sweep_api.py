@@ -18,6 +18,7 @@ from .._results.result import Result
 from .._subjects import failures
 from . import run_warnings, speedups
 from .adviser import Adviser
+from .capacity_step import CapacityStep
 from .fork_server import SERVERS
 from .output_cache import OutputCache
 from .precision import execute
@@ -53,6 +54,7 @@ def sweep(
 
     Each run has its own process, and Ctrl-C stops them all. With `out`, a repeated call executes
     only the missing runs, unless your code has changed. Warnings are issued as `ScenarioWarning`.
+    If `answer`, `require` or `best` names a `capacity`, further runs measure it.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
@@ -115,6 +117,7 @@ def sweep(
     advise = partial(speedups.advise, scenario.core, plan.points, traces)
     shown = for_caller if progress else None
     adviser = Adviser(scenario.core, plan, advice, jobs, executor, shown, objects=scenario.objects)
+    step = CapacityStep.from_plan(scenario, plan, shown or (lambda: None))
     cache = OutputCache(plan, (jobs, replace), is_enabled=not (temporary or advice or executor))
     complaints = cache.load()
     if complaints is None:
@@ -128,12 +131,15 @@ def sweep(
                 lambda: for_caller(advise) if progress else speedups.WarnIfSlow(advise),
                 replace,
                 adviser,
+                step,
             )
         if adviser.interruption:
             raise adviser.interruption
         broken = failures.find_with_errors(tables) if len(plan.points) > 1 else {}
         complaints = run_warnings.of_broken_points(tables, broken)
-        cache.store(complaints)
+        complaints += step.describe_errors()
+        if not step.errors:
+            cache.store(complaints)
     warn_caller(run_warnings.of_result(folder, plan.warnings, traces.pcap))
     warn_caller(complaints)
     result = Result(folder)

@@ -49,6 +49,8 @@ if TYPE_CHECKING:
 FIRST_SHARE = 0.1  # of a sweep's work, for its smallest points
 REFRESH_SECONDS = 0.5
 STOP_SECONDS = 5.0  # for runs to end when their sweep does
+# Measures the capacities of some finished runs, given the jobs and the executor, as `CapacityStep` does.
+Measurer = Callable[[Sequence[Task], int | None, Any], None]
 
 
 class SweepError(RuntimeError):
@@ -197,13 +199,14 @@ def _in_order(points: Sequence[Point]) -> list[Point]:
 
 
 def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress: Progress | None = None,
-            replace: bool = False, answer: Callable[..., None] | None = None) -> Tables:
+            replace: bool = False, answer: Callable[..., None] | None = None, measure: Measurer | None = None) -> Tables:
     """Makes the runs of a plan that are not there yet, then writes the merged files.
 
     @param jobs processes at a time on this machine; without one, a process per core
     @param executor as `sweep` has it
     @param replace whether results of another scenario may go; those of its runs that fit are kept
     @param answer as `merge.publish` has it
+    @param measure is called before the runs are merged
     @return the merged tables
     @throws OtherResults if there are such and they may not, SweepError, SweepInterrupted, OSError if
             the output folder cannot be written, or holds files of others in the place of results;
@@ -226,6 +229,8 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
         if plan.keep:
             releases.announce_mixture(plan.out, plan.tasks, waiting)
         make_runs(plan, waiting, jobs, executor, progress)
+        if measure:
+            measure(plan.tasks, jobs, executor)
         return publish(plan, answer)
 
 
@@ -249,6 +254,7 @@ def claim(plan: Plan, replace: bool, is_study: bool = False) -> folders.Pairs:
     has_own_stages = not replace and not is_study and (plan.out / "scenario.yaml").exists()  # that file has been checked
     difference = folders.describe_difference(plan.out, plan.inputs) if replace else ""
     deletions.announce(plan.out, losses.find_merged(plan, difference))
+    folders.remove_trials(plan.out)
     renumber(plan)
     stages = [] if has_own_stages else folders.find_other_stages(plan.out, plan.scenarios, plan.inputs, replace)
     lost = losses.find(plan, replace, changed, difference, is_study)

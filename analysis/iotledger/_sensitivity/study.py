@@ -45,6 +45,7 @@ THRESHOLD = 0.05  # our choice: `find` resolves a limit to the same share
 # numbers.
 FEW = 3
 MANY = 5
+SWEEP_INSTEAD = "to see how the capacity depends on a key, sweep that key with iot-ledger run"
 OF_ENERGY = re.compile(r"(?i)energy|battery|power")  # in the name of a figure
 
 
@@ -155,6 +156,11 @@ class Study:
         self._point = {axis.key: axis.values[0] for axis in scenario.core.axes}
         self._baseline = Scenario(scenario.core.at_point(self._point), scenario.objects)
         self._entries = [_check_entry(text, self._baseline) for text in entries]
+        terms = map(conditions.parse_term, read_heading(self._baseline.to_yaml()).terms)
+        if not entries and any(
+            conditions.needs_trials(term, self._baseline.core) for term in terms
+        ):
+            warn_caller([f"the study leaves out the capacity; {SWEEP_INSTEAD}"], UserWarning)
         self._is_modelled = not as_written and self._baseline.core.outline.has_real_crypto
         if self._is_modelled:
             # As in `find`: it takes the same simulated time, and half of the CPU time.
@@ -365,6 +371,7 @@ def _check_entry(text: str, scenario: Scenario) -> str:
         raise ValueError(
             f"figure: expected a figure with a numeric value, got '{text}', which is a name"
         )
+    conditions.refuse_trials([term], scenario.core, "figure", SWEEP_INSTEAD)
     asked = scenario.copy().set("answer", [text])
     lacks = [lack for lack in availability.find_warnings(asked.core) if lack.key == "answer"]
     for mistake in conditions.find_errors(asked) or lacks:

@@ -276,6 +276,8 @@ def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> s
     ):
         raise folders.OtherResults(errno.EEXIST, "already contains results", str(out))
     deletions.announce(out, [deletions.Loss(deletions.Reason.SERVED)] * deletions.count_all(out))
+    deletions.announce(out, deletions.find_trials(deletions.list_runs(out)))
+    folders.remove_trials(out)
     is_new = not recording.exists()
     recording.touch()
     try:

@@ -11,7 +11,7 @@ from typing import Iterable, NamedTuple
 
 from .._base.caller import warn_caller
 from .._base.text import noun
-from . import cpp_results, manifest
+from . import capacity_table, cpp_results, manifest
 
 
 class Reason(enum.Enum):
@@ -27,6 +27,7 @@ class Reason(enum.Enum):
     DAMAGED = "with missing or modified files {} repeated"
     OTHER_COURSE = "{} replaced by a run with another build, other code or files, or other faults"
     FORMER_ADVICE = "of earlier advice {} deleted, because the result no longer has that advice"
+    TRIAL = "of capacity trials {} deleted, because the runs that they belong to are"
     SERVED = "{} deleted, because serve records a new one"
 
 
@@ -48,6 +49,12 @@ def announce(folder: Path, losses: Iterable[Loss]) -> None:
         fate = reason.value.format("are" if others else "is")
         lines.append(f"{folder}: {count} finished {noun(count, 'runs')} {fate}{first}")
     warn_caller(lines, UserWarning)
+
+
+def find_trials(runs: Iterable[Path]) -> list[Loss]:
+    """Return the losses among the capacity trials of some runs that are deleted or repeated."""
+    count = sum(len(capacity_table.list_trials(run / capacity_table.TRIALS)) for run in runs)
+    return [Loss(Reason.TRIAL)] * count
 
 
 def list_runs(folder: Path) -> list[Path]:

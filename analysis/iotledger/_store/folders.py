@@ -19,7 +19,7 @@ import yaml
 
 from .._base.points import yaml_text, yaml_value
 from .._base.traces import Traces
-from . import cpp_results, deletions, manifest, relocation, stored
+from . import capacity_table, cpp_results, deletions, manifest, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
 from .mentions import json_text
 from .stored import Difference, Pairs
@@ -256,6 +256,12 @@ def remove_experiments(folder: Path, keep: Collection[Path] = ()) -> None:
     for experiment in experiments:
         shutil.rmtree(experiment, ignore_errors=True)
     _remove_empty(folder / EXPERIMENTS)
+
+
+def remove_trials(run: Path) -> None:
+    """Removes the capacity trials of a single run whose folder gets other results."""
+    deletions.announce(run, deletions.find_trials([run]))
+    shutil.rmtree(run / capacity_table.TRIALS, ignore_errors=True)
 
 
 def _remove_empty(folder: Path) -> None:

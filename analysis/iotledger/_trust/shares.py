@@ -71,6 +71,8 @@ class Focus:
     judge: Callable[[float], bool] | None = None
     is_measured: bool = False  # whether the real value is known, so that it needs no range
     may_grow: bool = False  # in a longer run, so that it has no range
+    # Of a capacity: the kind and the role of what was full in its trial, and not in the run.
+    full: tuple[str, str] | None = None
 
 
 class Shares:
@@ -228,6 +230,9 @@ class Shares:
         elif use.kind in OF_LEDGER:
             kinds = (*kinds, "disk", "commit", "consensus")
         roles = self._roles_of(use)
+        if self.focus.full:
+            kind, role = self.focus.full
+            return float(kind in kinds and role in roles)
         found = load.of_points(self._tables).get(self.focus.point, [])
         return max(
             (one.busy for one in found if one.kind in kinds and one.role in roles), default=0

@@ -12,7 +12,7 @@ from typing import Any, Mapping, Sequence
 
 import pandas as pd
 
-from .._base.definitions import ATTACKS, CAUSE, LOSS, SUCCESS
+from .._base.definitions import ATTACKS, CAPACITY, CAUSE, LOSS, SUCCESS
 from .._base.heading import Heading
 from .._base.points import unquoted
 from .._base.text import listed
@@ -30,6 +30,7 @@ from . import (
     answer_sentences,
     answer_table,
     bottleneck,
+    capacity_sentences,
     choice_sentences,
     former_best,
     overload_sentences,
@@ -101,6 +102,8 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             rivals = selection.read_choice(reader, choice)
             chosen = ranking.choose(tables.points, choice, rivals, judgments)
             warnings += choice_sentences.write_notes(heading.choice, chosen)
+            if not rivals and (why := capacity_sentences.explain_missing(choice.term.text, tables)):
+                warnings[-1] += why
         if chosen:
             main = chosen.figure
             if joined := selection.without([main], figures):
@@ -121,7 +124,11 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     else:
         sentences, told = _write(losses, entries, judgments[min(judgments)], tables)
     warnings += [
-        *(f"answer: this result has no '{text}'" for text, entry in named.items() if not entry),
+        *(
+            f"answer: this result has no '{text}'{capacity_sentences.explain_missing(text, tables)}"
+            for text, entry in named.items()
+            if not entry
+        ),
         *dict.fromkeys(
             f"require: {clause_check.error}"
             for every in checks.values()
@@ -162,6 +169,8 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     if places.axes:
         table = answer_table.with_marks(table, answer_table.find_marks(judgments, winners))
     failure_lines = answer_failures.write(tables, places)
+    capacities = [reader.read(clause.term) for clause in clauses if clause.quantity == CAPACITY]
+    required = selection.without([figure for entry in capacities for figure in entry], figures)
     return Answer(
         question,
         figures,
@@ -197,6 +206,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         brief_failures=[brief for _, brief in failure_lines],
         advice=limit.advice,
         flat_keys=[axis.key for axis in flat],
+        full=capacity_sentences.describe_full([*figures, *required], regions),
     )
 
 

@@ -6,20 +6,29 @@
 
 from __future__ import annotations
 
-from typing import Sequence
+from typing import Collection, Sequence
 
 from .._base.text import WIDTH
 from .._evaluation.answer_figures import Figure
 from .._figures.report_page import Table
 from .._judging.judgment import Verdict
-from .answer_table import OVERLOADED
+from .answer_table import OVERLOADED, SATURATED
 from .terminal import draw, wrap
 
+OF_LOAD = (OVERLOADED, SATURATED)  # the marks that are only about the load as written
 
-def draw_grid(table: Table, main: Figure, marks: Sequence[Sequence[str]], count: int) -> list[str]:
+
+def draw_grid(
+    table: Table,
+    main: Figure,
+    marks: Sequence[Sequence[str]],
+    count: int,
+    capacities: Collection[str] = (),
+) -> list[str]:
     """Return the lines of the main figure with its marks, and below it those of other figures.
 
     @param table with a row for each point @param count of figures
+    @param capacities the labels of those that come next to a main figure that is none
     @return nothing if only one key is swept, or if no key's columns fit
     """
     keys = range(table.text_columns)
@@ -28,16 +37,28 @@ def draw_grid(table: Table, main: Figure, marks: Sequence[Sequence[str]], count:
         return []
     if len({tuple(row[: len(keys)]) for row in table.rows}) < len(table.rows):
         return []  # long values were shortened to the same text
+
+    def is_among(column: int, labels: Collection[str]) -> bool:
+        return any(f"{table.head[column]} [".startswith(f"{label} [") for label in labels)
+
     columns = sorted(
-        range(len(keys), len(table.head)),
-        key=lambda column: not f"{table.head[column]} [".startswith(f"{main.label} ["),
+        range(len(keys), len(table.head) - any(marks)),
+        key=lambda column: (
+            not is_among(column, [main.label]),
+            not main.is_capacity and not is_among(column, capacities),
+        ),
     )[:count]
+    written = [column for column in columns if not is_among(column, capacities)]
     for across in sorted(keys, key=lambda key: (-len(values[key]), -key)):
         others = [key for key in keys if key != across]
         cells: dict[tuple[int, tuple[str, ...]], dict[str, str]] = {}
         for column in columns:
             for row, words in zip(table.rows, marks):
-                text = mark(row[column], words, main) if column == columns[0] else row[column]
+                text = row[column]
+                if column == columns[0]:
+                    text = mark(text, words, main)
+                elif main.is_capacity and [column] == written[:1]:
+                    text = " ".join([text, *(word for word in words if word in OF_LOAD)])
                 cells.setdefault((column, tuple(row[key] for key in others)), {})[
                     row[across]
                 ] = text
@@ -63,6 +84,8 @@ def draw_grid(table: Table, main: Figure, marks: Sequence[Sequence[str]], count:
 def mark(value: str, words: Sequence[str], figure: Figure) -> str:
     """Return a value with its marks. Under overload, a time only shows how long the run was."""
     words = [word for word in words if word != Verdict.PASSES.value]
+    if figure.is_capacity:
+        words = [word for word in words if word not in OF_LOAD]
     if OVERLOADED in words and figure.unit == "s":
         fails = Verdict.FAILS.value
         return f"{OVERLOADED}, {fails}" if fails in words else OVERLOADED

@@ -219,7 +219,8 @@ def _find_imprecise(tables: Tables, figures: Sequence[Figure], precision: float)
         (figure, point)
         for figure in figures
         for point in figure.values
-        if not figure.is_precise(point, precision) and not tell_overload(tables, point)
+        if not figure.is_precise(point, precision)
+        and (figure.is_capacity or not tell_overload(tables, point))
     ]
     if not imprecise:
         return {}

@@ -30,6 +30,7 @@ from .verdict import tell_not_simulated
 LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
 MOST_FAILING = 15  # rows of flows with failures that it keeps likewise
+MOST_WITH_CAPACITY = 48  # points whose grid has the capacity, however much else there is to say
 MOST_FAILURES = 3
 MOST_LETTERS = 150  # of a failure: two lines
 
@@ -114,6 +115,8 @@ class Answer:
     """The lines of `failures` without the affected nodes."""
     flat_keys: Sequence[str] = field(default=(), repr=False)
     """The swept keys that changed no recorded outcome, at any value of the other keys."""
+    full: Sequence[str] = field(default=(), repr=False)
+    """A line for each capacity: the resource or queue that was full at it, or that none was."""
 
     @property
     def best(self) -> list[int]:
@@ -202,6 +205,7 @@ class Answer:
             "choice": self.choice or None,
             "advice": self.advice.to_dict() if self.advice else None,
             "flat_keys": list(self.flat_keys),
+            "full": list(self.full),
         }
 
     def _repr_html_(self) -> str:
@@ -231,13 +235,15 @@ def _figure_fields(figure: Figure, point: int) -> dict[str, Any]:
         "unreliable": (value.unreliable or None) if value else None,
         "interval": _interval_field(value),
         "offered": figure.offered(point),
+        "is_lower_bound": bool(value and value.is_lower_bound),
+        "full": value.full if value else None,
     }
 
 
 def _interval_field(value: Value | None) -> list[float | None] | None:
     if not value or not value.spread or not math.isfinite(value.number):
         return None
-    if value.spread.parts < 2 and not value.spread.trials:
+    if value.spread.parts < 2 and not value.spread.trials and not value.is_lower_bound:
         return None
     return [end if math.isfinite(end) else None for end in value.interval()]
 
@@ -259,6 +265,7 @@ def _check_fields(check: gate.Check) -> dict[str, Any]:
         "measured": check.value if math.isfinite(check.value) else None,
         "interval": _interval_field(check.pooled),
         "overload": check.overload or None,
+        "is_lower_bound": decisive.is_lower_bound,
     }
 
 
@@ -273,7 +280,9 @@ def _lines(answer: Answer) -> list[str]:
     )  # to show each point's verdict
     table = _table(answer)
     if len(answer.figures) == 1 or len(top) + len(table) + len(_bottom(answer, 1)) + 2 > LINES:
-        table = _grid(answer, lines - len(top) - len(_bottom(answer, 1, True))) or table
+        others = len(top) + len(_bottom(answer, 1, True))
+        if grid := _grid(answer, lines - others):
+            table, lines = grid, max(lines, others + len(grid))
     for most in range(MOST_FAILURES, 0, -1):
         bottom = _bottom(answer, most)
         if len(top) + len(table) + len(bottom) + 2 <= lines:
@@ -303,6 +312,8 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
             shortened(line, room if is_clipped else MOST_LETTERS) + more,
             "failed:" if place == 1 else " ",
         )
+    for place, line in enumerate(answer.full):
+        said += wrap(line, " " if place else "capacity:")
     if answer.bottleneck and answer.is_near_limit:
         said += wrap(answer.bottleneck, "bottleneck:")
     said += trust_lines(answer.trust)
@@ -343,6 +354,7 @@ def _table(answer: Answer, room: int | None = None) -> list[str]:
     kept = [check.label for checks in answer.checks.values() for check in checks if marks]
     if answer.main and marks:
         kept.append(answer.main.label)
+        kept += [figure.label for figure in answer.figures if figure.is_capacity]
     if len(set(answer.runs.values())) > 1:  # otherwise the legend has them
         kept.append("runs")
     names = list(table.head[table.text_columns : len(table.head) - has_marks])
@@ -369,15 +381,20 @@ def _table(answer: Answer, room: int | None = None) -> list[str]:
 
 
 def _grid(answer: Answer, room: int) -> list[str]:
-    """A sweep of several keys with as many figures as fit; nothing if the main one does not."""
+    """A sweep of several keys with as many figures as fit; nothing if the main one does not.
+
+    Further runs were made for a capacity, so it is shown with another figure, even beyond the room.
+    """
     if not answer.main or not answer.is_sweep:
         return []
     marks = list(find_marks(answer.judgments, answer.chosen).values())
     count = len(answer.table.head) - answer.table.text_columns - any(marks)
+    capacities = [figure.label for figure in answer.figures if figure.is_capacity]
+    fewest = min(count, 2) if capacities and len(answer.points) <= MOST_WITH_CAPACITY else 0
     for shown in range(count, 0, -1):
-        lines = answer_grid.draw_grid(answer.table, answer.main, marks, shown)
+        lines = answer_grid.draw_grid(answer.table, answer.main, marks, shown, capacities)
         legend = _legend(answer, lines, {"figures": count - shown})
-        if lines and len(lines) + len(legend) <= room:
+        if lines and (len(lines) + len(legend) <= room or shown <= fewest):
             return [*lines, *legend]
     return []
 

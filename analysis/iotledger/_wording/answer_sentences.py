@@ -14,7 +14,7 @@ from typing import Collection, Iterable, Sequence
 
 from .._base import fault_labels
 from .._base.definitions import ATTACKS, STAGE
-from .._base.text import digits, listed, noun, percent, setting, shortened
+from .._base.text import digits, listed, noun, over, percent, setting, shortened
 from .._evaluation.answer_figures import ONLY_DELIVERED, Figure
 from .._evaluation.value import INFINITE
 from .._figures.units import amount
@@ -42,6 +42,8 @@ def tell(figure: Figure, point: int, *equals: int) -> str:
     if point in figure.unended:
         return figure.unended[point]
     text = amount(figure.values[point], figure.unit, figure.is_share)
+    if point in figure.lower_bounds:
+        return over(text)
     counted = figure.evaluated.keys() & {point, *equals}
     attempts = sum(figure.evaluated[number].attempts for number in counted)
     if figure.values[point] and 0 < attempts < PER_CENT:

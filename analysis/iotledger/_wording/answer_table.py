@@ -11,7 +11,7 @@ from dataclasses import replace
 from typing import Collection, Iterable, Mapping, Sequence
 
 from .._base.definitions import ATTACKS, LATENCY, STAGE
-from .._base.text import digits, shortened, tell_interval
+from .._base.text import digits, over, shortened, tell_interval
 from .._evaluation.answer_figures import Figure
 from .._evaluation.conditions import distinct_digits
 from .._evaluation.intervals import DECIDING
@@ -165,6 +165,8 @@ def _measured(check: Check, factor: float, unit: str) -> str:
 
     if math.isnan(check.value):
         text = "not measured" if check.error else NO_VALUE
+    elif check.is_lower_bound:
+        text = over(write(check.value))
     else:
         text = check.unended or write(check.value)
     if check.fails_by_left_out:
@@ -172,8 +174,9 @@ def _measured(check: Check, factor: float, unit: str) -> str:
         text += f" ({counted}: {write(check.judged)})"
     elif check.overload:
         text += " (overloaded)"
-    elif check.pooled and (interval := tell_interval(*map(write, check.pooled.interval(DECIDING)))):
-        text += f" ({interval})"
+    elif check.pooled and not check.is_lower_bound:
+        interval = tell_interval(*map(write, check.pooled.interval(DECIDING)))
+        text += f" ({interval})" if interval else ""
     if check.is_undecided:
         return f"{RESULTS[Verdict.UNDECIDED]} {text}"
     if check.fails:
@@ -248,6 +251,8 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
         value = figure.values[point] / factor
         if is_count:
             return f"{value:,.0f}"
+        if point in figure.lower_bounds:
+            return over(digits(value))
         half_width = figure.ci95.get(point, 0.0) / factor
         if figure.is_symmetric(point):
             return digits(value, half_width, whole=whole)

@@ -38,7 +38,7 @@ def find_best(
         return
     for rivals in group_by(figure.values, given):
         points = [point for point in rivals if judgments[point].verdict in (None, Verdict.PASSES)]
-        if not figure.counted:
+        if not figure.counted and not figure.is_capacity:
             points = [point for point in points if not judgments[point].overload]
         points = [point for point in points if not _hides_failures(figure, point)] or points
         points = ranking.in_order(figure, points, is_descending=figure.better == HIGHER)

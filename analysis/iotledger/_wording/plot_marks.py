@@ -15,6 +15,7 @@ from .._figures.marks import Mark, Marks, Symbol
 from .._judging.judgment import Judgment, Verdict, judge
 from .._judging.overload import Overload
 from .._subjects import flows
+from .._subjects.capacities import Capacities
 from .._subjects.flows import Flow
 from .._subjects.tables import Tables
 from .answer_record import Answer
@@ -36,7 +37,11 @@ def from_judgments(judgments: Mapping[int, Judgment], tables: Tables) -> Marks:
                 stable_rounds |= names
             if judgment.failures and flows.operations(tables, flow, point).has_failed.any():
                 failing_flows |= names
-    return Marks(points, stable_rounds, failing_flows)
+    lower_bounds = {
+        (quantity.point, quantity.name): quantity.is_lower_bound
+        for quantity in Capacities().quantities(tables)
+    }
+    return Marks(points, stable_rounds, failing_flows, capacities=lower_bounds)
 
 
 def _is_stable_round(overload: Overload, tables: Tables, flow: Flow, point: int) -> bool:
@@ -47,6 +52,8 @@ def _is_stable_round(overload: Overload, tables: Tables, flow: Flow, point: int)
 
 def mark_figure(marks: Marks, figure: Figure, point: int) -> Mark:
     """Return the mark of an answer's figure at a point."""
+    if figure.is_capacity:  # that of the worst load has no name in the summary
+        return marks.at_capacity(point, point in figure.lower_bounds)
     return marks.at(point, figure.quantity, figure.unit, figure.subject)
 
 

@@ -52,6 +52,9 @@ class Plotted:
             found[figure.label] = Measured(
                 figure.subject, figure.measure, "", unit, estimates, marks
             )
+        if not found and self._evaluator.is_capacity(term):
+            reason = self._evaluator.capacities.explain_missing(term.subject)
+            raise ValueError(f"quantity: this result has no {text!r}: {reason}")
         return found
 
     def _mark(self, quantity: str, unit: str, flow: str = "") -> dict[int, Mark]:

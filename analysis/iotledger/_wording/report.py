@@ -98,6 +98,7 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame) -> O
     facts = [Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]]
     if len(answer.failures) > MOST_FAILURES:
         facts.append(Fact("Failures", "The section Failures lists further kinds of failure."))
+    facts += [Fact("Capacity", sentence(line)) for line in answer.full]
     if answer.is_near_limit:
         facts.append(Fact("Bottleneck", sentence(answer.bottleneck)))
     facts += [Fact("Note", warning) for warning in answer.warnings]

@@ -55,7 +55,10 @@ def write(
         clauses.append(f"it is overloaded {regions.where(overloaded)}")
     clauses = list(filter(None, clauses))
     further = [regions.locate("a resource is saturated", saturated)] if saturated else []
-    return clauses + [*further, *ranges[1:]][: max(FEWEST_SENTENCES - len(clauses), 0)]
+    # Further runs were made for a capacity, so its range is stated whatever else there is to say.
+    clauses += [text for figure, text in zip(figures[1:], ranges[1:]) if figure.is_capacity][:1]
+    further += [text for text in ranges[1:] if text not in clauses]
+    return clauses + further[: max(FEWEST_SENTENCES - len(clauses), 0)]
 
 
 def describe_flat(flat: Sequence[Axis]) -> str:
@@ -87,8 +90,16 @@ def write_notes(judgments: Mapping[int, Judgment], tables: Tables) -> Iterator[s
     """Yield which verdicts are in doubt."""
     if any(judgment.doubt for judgment in judgments.values()):
         yield f"A verdict with {UNRELIABLE} is unreliable; {TRY_PRECISION}."
-    if tables.is_staged and (undecided := having(judgments, Verdict.UNDECIDED)):
-        yield f"Where the verdict is undecided, {describe_remedy(tables, undecided[0])}."
+    undecided = having(judgments, Verdict.UNDECIDED)
+    beyond = [
+        point
+        for point in undecided
+        if any(check.is_beyond_trials for check in judgments[point].checks)
+    ]
+    if beyond:
+        yield f"Where a capacity is only a lower bound, the verdict is undecided: {verdict.BEYOND}."
+    if tables.is_staged and (others := [point for point in undecided if point not in beyond]):
+        yield f"Where the verdict is undecided, {describe_remedy(tables, others[0])}."
 
 
 def _is_hidden(check: Check, main: Figure | None, tables: Tables, point: int) -> bool:
@@ -126,7 +137,10 @@ def describe_range(figure: Figure, overloaded: Sequence[int], regions: Regions) 
 
     axis, *other_axes = regions.axes
     is_tie = ranking.are_tied(figure, low, high)
-    if axis.is_numeric and not other_axes and not is_tie:
+    is_ordered = set(figure.lower_bounds) <= {
+        point for point in points if values[point] == values[high]
+    }
+    if axis.is_numeric and not other_axes and not is_tie and is_ordered:
         along = sorted(points, key=axis.number)
         course = [values[point] for point in along]
         for verb, is_descending in (("rises", False), ("falls", True)):

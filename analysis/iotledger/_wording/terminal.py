@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 MOST_HEAD_LINES = 3
 GAP = "  "
-NUMBER = re.compile(r"(FAIL )?-?\d")  # how a cell begins that is aligned to the right
+NUMBER = re.compile(r"(FAIL )?(over )?-?\d")  # how a cell begins that is aligned to the right
 RULE = "─"
 
 

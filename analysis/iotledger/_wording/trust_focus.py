@@ -16,7 +16,7 @@ from .._evaluation.answer_figures import Figure, Reader
 from .._figures.units import amount
 from .._judging.gate import Check
 from .._judging.overload import find_overload
-from .._subjects import flows, load
+from .._subjects import capacities, flows, load
 from .._subjects.tables import Tables
 from .._trust import trust
 from .._trust.shares import ENERGY, TIME, UTILIZATION, Focus
@@ -59,6 +59,7 @@ def _of_figures(tables: Tables, figures: Sequence[Figure], only: int = 0) -> Ite
     busy = {point: uses[0].busy for point, uses in load.of_points(tables).items() if uses}
     for figure in figures[:MOST_FIGURES]:
         points = sorted(figure.values, key=figure.values.__getitem__)
+        points = [point for point in points if point not in figure.lower_bounds]
         busiest = sorted(points, key=lambda point: busy.get(point, 0.0))[-1:]
         wanted = [*points[-1:], *points[:1], *busiest]
         if only:
@@ -74,6 +75,7 @@ def _of_checks(tables: Tables, checks: Mapping[int, Sequence[Check]]) -> Iterato
             (point, every[place])
             for point, every in checks.items()
             if math.isfinite(every[place].value)
+            and not every[place].is_lower_bound
             and not every[place].fails_by_left_out
             and (not every[place].passed or all(check.passed for check in every))
         ]
@@ -92,6 +94,7 @@ def _of_checks(tables: Tables, checks: Mapping[int, Sequence[Check]]) -> Iterato
                     is_share=metric.is_share,
                     measure=metric.measure,
                     subject=metric.subject,
+                    is_capacity=metric.is_capacity,
                 )
                 yield replace(
                     _focus(tables, figure, point, check.value),
@@ -130,7 +133,17 @@ def _focus(tables: Tables, figure: Figure, point: int, number: float) -> Focus:
         figure.statistic,
         named[0] if named else None,
         may_grow=figure.unit == "s" and bool(find_overload(tables, point)),
+        full=_find_full(tables, figure, point),
     )
+
+
+def _find_full(tables: Tables, figure: Figure, point: int) -> tuple[str, str] | None:
+    """Return the kind and the role of what was full at a capacity; None for another figure."""
+    rows = capacities.measured(tables).get((point, figure.quantity.rpartition(".")[0]))
+    if rows is None or not figure.is_capacity:
+        return None
+    kind, node = capacities.find_full(rows)
+    return kind, tables.of_nodes(rows[rows["node"] == node], "role").iloc[0]
 
 
 def _kind_of(figure: Figure) -> str:

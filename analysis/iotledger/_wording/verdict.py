@@ -9,7 +9,7 @@ import math
 from typing import Sequence
 
 from .._base.definitions import LATENCY
-from .._base.text import listed, shortened, tell_interval
+from .._base.text import listed, over, shortened, tell_interval
 from .._evaluation.value import INFINITE
 from .._judging.gate import Check
 from .._judging.judgment import Judgment, Verdict
@@ -18,6 +18,7 @@ from .answer_marks import TRY_PRECISION, describe_remedy, tell_runs
 
 MOST_CLAUSES = 2  # that the sentence names
 MOST_LETTERS = 300  # of a check's objection in it
+BEYOND = "the trials did not reach the rate that the condition names"
 OPENINGS = {Verdict.PASSES: "Yes:", Verdict.FAILS: "No:", Verdict.UNDECIDED: "Undecided:", None: ""}
 
 
@@ -33,6 +34,8 @@ def write(judgment: Judgment, tables: Tables, point: int) -> str:
     if violation is not None and not fails:
         parts.insert(0, "the check passes")
     reasons = "; ".join(parts)
+    if judgment.verdict is Verdict.UNDECIDED and told[0].is_beyond_trials:
+        return f"{opening} {reasons}; {BEYOND}."
     if judgment.verdict is Verdict.UNDECIDED:
         doubt = told[0].caveat
         remedy = describe_remedy(tables, point)
@@ -79,7 +82,7 @@ def tell(check: Check, tables: Tables, point: int) -> str:
     where = ""
     if check.pooled:
         details = [tell_runs(tables, point)]
-        if check.is_told and not check.unended:
+        if check.is_told and not check.unended and not check.is_lower_bound:
             details.insert(0, tell_interval(*map(clause.write, check.pooled.interval())))
         where = f" ({'; '.join(filter(None, details))})"
     elif len(tables.runs[point]) > 1:
@@ -94,4 +97,5 @@ def tell(check: Check, tables: Tables, point: int) -> str:
         return f"{reason}{where}, so the {counted} is {worst}, {against}"
     if check.unended not in ("", INFINITE):
         return f"the {check.label} {check.unended}{where}, {against}"
-    return f"the {check.label} is {clause.write(check.value)}{where}, {against}"
+    value = over(clause.write(check.value)) if check.is_lower_bound else clause.write(check.value)
+    return f"the {check.label} is {value}{where}, {against}"

@@ -20,7 +20,7 @@ import iotledger as il
 from iotledger._base import effort
 from iotledger._runs.workers import tuned_environment
 
-from . import advice, answers, devices, grown, measured, relieved, results, swept, traced, varied, worker
+from . import advice, answers, capacities, devices, grown, measured, relieved, results, swept, traced, varied, worker
 
 CPU_SECONDS = 20  # half of what a scenario may take; most take one
 HOPELESS_SECONDS = 3600  # of expected CPU time; such a load may fill the memory, or seem to be stuck
@@ -134,7 +134,7 @@ def _find_fault_of_command(folder: Path) -> str:
         return (measured.find_fault(folder / "results") or traced.find_fault(folder / "results")
                 or varied.find_fault(folder)
                 or advice.find_fault(folder, lambda file, out: run(file, out, CPU_SECONDS).code == worker.DONE)
-                or grown.find_fault(folder))
+                or capacities.find_fault(folder) or grown.find_fault(folder))
     return f"the command fails: {done.stderr}"
 
 

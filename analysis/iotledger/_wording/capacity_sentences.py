@@ -1,0 +1,53 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What an answer says of capacities besides their values: what was full, and why one is missing."""
+
+from __future__ import annotations
+
+from typing import Sequence
+
+from .._base.text import noun
+from .._evaluation import evaluator
+from .._evaluation.answer_figures import Figure
+from .._evaluation.conditions import parse_term
+from .._subjects.capacities import NOTHING
+from .._subjects.tables import Tables
+from .answer_sentences import MOST_NAMED
+from .regions import Regions
+
+
+def describe_full(figures: Sequence[Figure], regions: Regions) -> list[str]:
+    """Return a line for each load, with the resource or queue that was full at its capacity."""
+    by_load = {
+        figure.subject: figure for figure in figures if figure.is_capacity and figure.subject
+    }
+    lines = []
+    for load, figure in by_load.items():
+        front = f"of {load}: " if figure.label != figure.measure else ""
+        lines.append(front + _describe_load(figure, regions))
+    return lines
+
+
+def _describe_load(figure: Figure, regions: Regions) -> str:
+    groups: dict[str, list[int]] = {}
+    for point, name in figure.full.items():
+        groups.setdefault(name or NOTHING, []).append(point)
+    (first, points), *others = sorted(groups.items(), key=lambda group: -len(group[1]))
+    if not regions.places.axes:
+        return f"{first} was full"
+    parts = [f"{first} was full {regions.where(points)}"]
+    parts += [f"{name} {regions.where(points)}" for name, points in others[: MOST_NAMED - 1]]
+    if more := sum(len(points) for _, points in others[MOST_NAMED - 1 :]):
+        parts.append(f"see the report for {more} more {noun(more, 'points')}")
+    return "; ".join(parts)
+
+
+def explain_missing(text: str, tables: Tables) -> str:
+    """Return why a result has no figure for a capacity, after a colon; nothing for another term."""
+    term = parse_term(text)
+    found = evaluator.of(tables)
+    if not found.is_capacity(term):
+        return ""
+    reason = found.capacities.explain_missing(term.subject)
+    return f": {reason}"
