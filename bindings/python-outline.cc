@@ -16,6 +16,7 @@
 #include "ns3/scenario.h"
 #include "ns3/sweep-limits.h"
 #include "ns3/timer-list.h"
+#include "ns3/trial-scenario.h"
 #include "ns3/work-size.h"
 
 #include <pybind11/stl.h>
@@ -67,6 +68,13 @@ BindOutline(py::module_& module)
         .def_readonly("in_flight", &RoundLoad::inFlight)
         .def_readonly("is_reported", &RoundLoad::isReported)
         .def_readonly("is_stateful", &RoundLoad::isStateful);
+    py::class_<ScenarioLoad>(module, "Load", "A source of operations, which may have a capacity.")
+        .def_readonly("name", &ScenarioLoad::name)
+        .def_readonly("section", &ScenarioLoad::section)
+        .def_readonly("obstacle", &ScenarioLoad::obstacle)
+        .def_readonly("steps", &ScenarioLoad::steps)
+        .def_readonly("senders", &ScenarioLoad::senders)
+        .def_readonly("is_alone", &ScenarioLoad::isAlone);
     py::class_<LedgerOutline>(module, "LedgerOutline", "The settings that set a ledger's pace.")
         .def_readonly("version", &LedgerOutline::version)
         .def_readonly("consensus", &LedgerOutline::consensus)
@@ -117,7 +125,24 @@ BindOutline(py::module_& module)
         .def_readonly("mqtt", &ScenarioOutline::mqtt)
         .def_readonly("ledger", &ScenarioOutline::ledger)
         .def_readonly("serve", &ScenarioOutline::serve)
-        .def_readonly("stateful_sections", &ScenarioOutline::statefulSections);
+        .def_readonly("stateful_sections", &ScenarioOutline::statefulSections)
+        .def_readonly("loads", &ScenarioOutline::loads);
+    module.def(
+        "make_trial",
+        [](const Scenario& scenario,
+           const std::string& load,
+           double rate,
+           double duration,
+           double start) {
+            return MakeTrialScenario(scenario, load, {rate, duration, start});
+        },
+        py::arg("scenario"),
+        py::arg("load"),
+        py::arg("rate"),
+        py::arg("duration_s"),
+        py::arg("start_s") = 0.0,
+        Locked(),
+        "The scenario in which one load has a steady rate [1/s]; see trial-scenario.h.");
     module.attr("MOST_RUNS_OF_SWEEP") = MOST_RUNS_OF_SWEEP;
     py::class_<ExplorationLimits>(module, "ExplorationLimits", "What the section explore allows.")
         .def_readonly("victims", &ExplorationLimits::victims)

@@ -194,6 +194,20 @@ DeclareParties(ScenarioPoint& point, const AuthenticationSettings& settings)
     }
 }
 
+ScenarioLoad
+DescribeAuthenticationLoad(const NodeGroup& devices)
+{
+    ScenarioLoad load{"authentication", "authentication"};
+    load.obstacle = FindArrivalObstacle(devices.fields.at("arrivals"));
+    load.steps = {"authentication"};
+    load.setTrial = [count = devices.count](ScenarioValue& resolved, const LoadTrial& trial) {
+        auto& section = resolved.Put("authentication", GetField(resolved, "authentication"));
+        section.Erase("startSpread");
+        SetTrialArrivals(section, count, trial);
+    };
+    return load;
+}
+
 /// Refuses what the chosen transport cannot do.
 void
 CheckTransport(const ScenarioPoint& point)
@@ -347,8 +361,9 @@ class AuthenticationSection : public Section
         const std::string duration = AUTHENTICATION + "duration";
         RunLength::Add(point, duration, {AUTHENTICATION + "timeout"});
         point.GetSettings<RunLength>().AddLoad(duration, point.GetTime(duration).GetSeconds());
-        point.GetSettings<ScenarioOutline>().durations["authentication"] =
-            GetSecondsOf(point, duration);
+        auto& outline = point.GetSettings<ScenarioOutline>();
+        outline.durations["authentication"] = GetSecondsOf(point, duration);
+        outline.loads.push_back(DescribeAuthenticationLoad(settings.arrivals));
     }
 
     void Check(ScenarioPoint& point) const override

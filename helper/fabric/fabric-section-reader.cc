@@ -33,6 +33,7 @@
 #include "ns3/ordering-settings.h"
 #include "ns3/platform-chaincode.h"
 #include "ns3/rate-recording.h"
+#include "ns3/round-loads.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
@@ -459,7 +460,10 @@ class FabricSection : public Section
         DeclareLedgerNodes(point, ledger);
         SettleAdministrators(point, ledger);
         AddRoundLengths(point, ledger);
-        point.GetSettings<ScenarioOutline>().ledger = OutlineLedger(point);
+        auto& outline = point.GetSettings<ScenarioOutline>();
+        outline.ledger = OutlineLedger(point);
+        const auto loads = ListRoundLoads(ledger.workload);
+        outline.loads.insert(outline.loads.end(), loads.begin(), loads.end());
     }
 
     void Check(ScenarioPoint& point) const override

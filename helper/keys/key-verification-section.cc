@@ -119,6 +119,30 @@ ReadLoad(ScenarioPoint& point, const KeySettings& settings)
     return load;
 }
 
+/// @return the load of verifying a key and then sending data, also for a scenario with rounds.
+ScenarioLoad
+DescribeKeyLoad(const ScenarioPoint& point, const KeySettings& settings)
+{
+    const std::string send = point.GetText(KEYS + "protocol") == "sscp" ? "topic-send" : "datasend";
+    ScenarioLoad load{send, "keyVerification"};
+    load.obstacle = FindArrivalObstacle(point.GetText(KEYS + "arrivals"));
+    load.steps = {"pubcheck", send};
+    const auto paired = settings.ListPairedSenders().size();
+    const uint64_t senders = paired ? paired : point.GetCount(KEYS + "devices");
+    load.setTrial = [senders](ScenarioValue& resolved, const LoadTrial& trial) {
+        auto& section = resolved.Put("keyVerification", GetField(resolved, "keyVerification"));
+        section.Erase("rate");
+        section.Erase("rounds");
+        SetTrialArrivals(section, senders, trial);
+        section.Put("duration", WriteSeconds(trial.duration));
+        if (trial.start > 0)
+        {
+            section.Put("startTime", WriteSeconds(trial.start));
+        }
+    };
+    return load;
+}
+
 /// @return how many times a key is verified and data is sent; under load, in the mean.
 double
 CountExchanges(const ScenarioPoint& point, const KeySettings& settings)
@@ -298,6 +322,7 @@ class KeyVerificationSection : public Section
                       KEYS + "devices",
                       {"device", point.MayBeIncomplete() ? 0 : devices}};
         auto& outline = point.GetSettings<ScenarioOutline>();
+        outline.loads.push_back(DescribeKeyLoad(point, settings));
         if (settings.load)
         {
             nodes.rhythm = WorkRhythm::OfArrivals("keyVerification", *settings.load);

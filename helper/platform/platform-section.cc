@@ -393,6 +393,7 @@ class PlatformSection : public Section
         }
         point.GetSettings<RunLength>().AddLoad("platform.duration", load.GetSeconds());
         outline.durations["platform"] = GetSecondsOf(point, "platform.duration");
+        outline.loads.push_back({"request", "platform", "the platform has no single rate"});
     }
 
     void Check(ScenarioPoint& point) const override

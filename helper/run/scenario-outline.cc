@@ -74,6 +74,23 @@ OutlineTransport(const ScenarioPoint& point)
     return transport;
 }
 
+/// Adds to the loads what depends on other sections than their own.
+void
+RelateLoads(const ScenarioPoint& point, std::vector<ScenarioLoad>& loads)
+{
+    for (auto& load : loads)
+    {
+        // Rounds run one after another.
+        load.isAlone = std::all_of(loads.begin(), loads.end(), [&load](const auto& other) {
+            return &other == &load || (other.section == "workload" && load.section == "workload");
+        });
+        if (point.Has("serve") && load.obstacle.empty())
+        {
+            load.obstacle = "real programs take part in the run";
+        }
+    }
+}
+
 } // namespace
 
 double
@@ -105,6 +122,7 @@ OutlineScenario(const ScenarioPoint& point)
     }
     outline.hasRealCrypto = point.FindText("crypto.execution") == "real";
     outline.transport = OutlineTransport(point);
+    RelateLoads(point, outline.loads);
     return outline;
 }
 

@@ -7,6 +7,8 @@
 #ifndef SCENARIO_OUTLINE_H
 #define SCENARIO_OUTLINE_H
 
+#include "ns3/scenario-load.h"
+
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -126,6 +128,7 @@ struct ScenarioOutline
     /// The sections whose loads fill a cache or a ledger that later work reads, or have times of
     /// their own. A longer run of these is another experiment.
     std::set<std::string> statefulSections;
+    std::vector<ScenarioLoad> loads; //!< in the order of their sections
 };
 
 /// @return the outline of a scenario. A swept key has the value that applies without the sweep.

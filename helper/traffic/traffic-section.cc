@@ -28,6 +28,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -198,6 +199,49 @@ DeclareTrafficNodes(ScenarioPoint& point)
     }
 }
 
+/// Adds a load for each group of publishers to the ScenarioOutline.
+void
+DeclareTrafficLoads(ScenarioPoint& point)
+{
+    const auto& traffic = point.Get<TrafficSettings>();
+    const auto reach = FindReach(traffic);
+    const auto entries = point.GetEntries(PUBLISHERS);
+    std::multiset<std::string> names;
+    for (const auto& entry : entries)
+    {
+        names.insert(entry.FindText("name"));
+    }
+    for (std::size_t place = 0; place < traffic.publishers.size(); ++place)
+    {
+        const auto& group = traffic.publishers[place];
+        ScenarioLoad load{"telemetry", "traffic", FindArrivalObstacle(group.fields.at("arrivals"))};
+        load.steps = {"telemetry"};
+        if (traffic.publishers.size() > 1)
+        {
+            const auto name = entries[place].FindText("name");
+            const bool isOwnName = !name.empty() && names.count(name) == 1;
+            load.name = isOwnName ? name : "telemetry" + std::to_string(place + 1);
+            load.senders = NameListEntry(PUBLISHERS, place);
+        }
+        if (reach.subscribers[place] == 0 && !point.MayBeIncomplete())
+        {
+            load.obstacle = "no subscriber receives its messages";
+        }
+        load.setTrial = [place, count = group.count](ScenarioValue& resolved,
+                                                     const LoadTrial& trial) {
+            auto& section = resolved.Put("traffic", GetField(resolved, "traffic"));
+            auto& groups = section.Put("publishers", GetField(section, "publishers"));
+            SetTrialArrivals(groups.items.empty() ? groups : groups.items[place], count, trial);
+            section.Put("duration", WriteSeconds(trial.duration));
+            if (trial.start > 0)
+            {
+                section.Put("startTime", WriteSeconds(trial.start));
+            }
+        };
+        point.GetSettings<ScenarioOutline>().loads.push_back(load);
+    }
+}
+
 /// Adds the groups of publishers to the ScenarioOutline.
 void
 OutlinePublishers(ScenarioPoint& point, const TrafficReach& reach)
@@ -351,6 +395,7 @@ class TrafficSection : public Section
             traffic.bridgeTopics = traffic.bridges.bridges.front().topics;
         }
         DeclareTrafficNodes(point);
+        DeclareTrafficLoads(point);
         RunLength::Add(point,
                        DURATION,
                        {"traffic.startTime", "traffic.startSpread", "traffic.patience"});
