@@ -1,0 +1,160 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Reads from one run how fast a load was served, and what was full meanwhile."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from .. import _core
+from .._base.described import Cause
+from .._judging.overload import find_overload
+from .._subjects import flows
+from .._subjects import load as utilization
+from .._subjects.flows import Flow
+from .._subjects.tables import Tables
+
+# The limits that refuse work without a queue, by the cause that events.csv records.
+LIMITS = {Cause.CONCURRENCY_LIMIT: "calls", Cause.ENDORSER_LIMIT: "calls"}
+
+
+@dataclass(frozen=True)
+class Reading:
+    """What a run shows of one load."""
+
+    offered: int = 0  # operations
+    succeeded: int = 0
+    throughput: float = 0.0  # [1/s], as `measure_throughput` has it
+    response: float = 0.0  # [s] from the first arrival until the first success
+    span: float = 0.0  # [s] from the first arrival until the last success
+    busy: float = 0.0  # the highest utilization of a resource
+    kind: str = ""  # of the resource or queue that was full, if any
+    node: str = ""
+    is_overloaded: bool = False  # whether any flow is; judged only if there are other loads
+
+
+def read(tables: Tables, load: _core.Load) -> Reading:
+    """Return what the tables of a single run show of a load."""
+    by_name = {flow.name: flow for flow in flows.of(tables)}
+    steps = [
+        _list_operations(tables, by_name[name], load) for name in load.steps if name in by_name
+    ]
+    offered = max(map(len, steps), default=0)
+    if not offered:
+        return Reading()
+    begins = pd.concat([step["begin"] for step in steps])
+    first, last = float(begins.min()), float(begins.max())
+    successes = steps[-1][steps[-1]["is_good"]]
+    if load.steps[-1] not in by_name or successes.empty:
+        return Reading(offered)
+    ends = np.sort(successes["end"].to_numpy()) - first
+    latency = sum(_find_shortest_latency(step) for step in steps)
+    # Until the first success, work may not have reached the bottleneck.
+    is_steady = last > first + 2 * ends[0]
+    period = (first + ends[0], last) if is_steady else (first, first + ends[-1])
+    uses = _find_uses(tables, *period)
+    kind, node = _find_full(tables, uses, latency)
+    return Reading(
+        offered,
+        len(ends),
+        measure_throughput(ends, latency),
+        float(ends[0]),
+        float(ends[-1]),
+        max((use.busy for use in uses), default=0.0),
+        kind,
+        node,
+        not load.is_alone and find_overload(tables, 1) is not None,
+    )
+
+
+def measure_throughput(ends: NDArray[np.float64], latency: float) -> float:
+    """Return the highest mean rate of successes since the start, once half of them are done [1/s].
+
+    Counting from the start credits no work twice, as the slope of the completions does where
+    operations with several phases finish in a bunch. The highest mean leaves out a late tail, such
+    as a last block that waits for its timeout.
+
+    @param ends of the successes [s] since the first arrival, in rising order
+    @param latency the shortest one [s], before which nothing could have ended
+    """
+    earlier = np.arange(len(ends))
+    times = ends - latency
+    is_counted = (earlier >= len(ends) // 2) & (times > 0)
+    return float(np.max(earlier[is_counted] / times[is_counted], initial=0.0))
+
+
+def find_start(tables: Tables) -> float:
+    """Return the time [s] by which each kind of load had begun in a single run."""
+    starts = {}
+    for flow in flows.of(tables):
+        begins = flows.operations(tables, flow, 1).begins
+        if (
+            len(begins)
+            and not flow.is_preparing
+            and flows.round_of(tables, flow, 1).get("report", True)
+        ):
+            # Of flows in one table, such as rounds, the later ones wait for the first.
+            name = flow.activity.name
+            starts[name] = min(float(begins.min()), starts.get(name, np.inf))
+    return max(starts.values(), default=0.0)
+
+
+def _list_operations(tables: Tables, flow: Flow, load: _core.Load) -> pd.DataFrame:
+    """Return the `begin`, `end` and `is_good` of a load's operations in one flow.
+
+    A message counts once. It has succeeded when its last copy has arrived.
+    """
+    activity = flow.activity
+    parts = []
+    for rows in tables.all_rows(activity):
+        rows = flows.select(tables, flow, rows)
+        if load.senders:
+            rows = rows[tables.of_nodes(rows, "key", activity.whom) == load.senders]
+        columns = {
+            "sender": rows[activity.whom],
+            "begin": rows[activity.begin],
+            "end": activity.ended(rows),
+            "is_good": activity.is_good(rows),
+        }
+        parts.append(pd.DataFrame(columns))
+    operations = pd.concat(parts)
+    if not activity.subscriber:
+        return operations
+    copies = operations.groupby(["sender", "begin"], as_index=False, observed=True, sort=False)
+    return copies.agg(end=("end", "max"), is_good=("is_good", "min"))
+
+
+def _find_shortest_latency(operations: pd.DataFrame) -> float:
+    successes = operations[operations["is_good"]]
+    return float((successes["end"] - successes["begin"]).min()) if len(successes) else 0.0
+
+
+def _find_uses(tables: Tables, begin: float, end: float) -> list[utilization.Use]:
+    """Return the utilizations during a time [s], the busiest first."""
+    if tables.load.empty:
+        return []
+    run = tables.load["run"].iloc[0]
+    span = {"point": 1, "run": run, "flow": "", "begin": begin, "end": end, "idle": np.inf}
+    return utilization.uses(tables.load, pd.DataFrame([span]))[1]
+
+
+def _find_full(tables: Tables, uses: list[utilization.Use], latency: float) -> tuple[str, str]:
+    """Return the kind and node of a saturated resource, of a limit, or else of a long queue.
+
+    @param latency the shortest one [s]; a queue is long if its wait exceeds it
+    """
+    if uses and uses[0].busy >= utilization.FULL:
+        return uses[0].kind, uses[0].node
+    refusals = tables.events[tables.events["cause_code"].isin(list(LIMITS))]
+    if len(refusals):
+        most = refusals.loc[refusals["count"].astype(float).fillna(1.0).idxmax()]
+        return LIMITS[most["cause_code"]], str(most["node"])
+    longest = max(uses, key=lambda use: use.wait, default=None)
+    if longest and longest.wait > latency:
+        return longest.kind, longest.queue
+    return "", ""

@@ -1,0 +1,240 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Chooses the rate and length of each trial of a load, and ends the search for its capacity.
+
+The search looks for the peak of the throughput over the offered rate. One trial suffices if it is
+moderately overloaded and loses nothing, since its bottleneck then works without a pause and without
+waste. Where work fails, the throughput may have collapsed, so further trials enclose the peak.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, field
+
+from .capacity_reading import Reading
+
+# All numbers are our choice; `reproduce capacity` shows the error that they lead to.
+OVERLOAD = 1.4  # times the expected capacity, at which a trial aims
+MODERATE = (1.1, 2.0)  # times the throughput: the offered rates at which one trial suffices
+NEAR = 1.2  # times the expected capacity, if failures may make the throughput collapse
+RESOLUTION = 1.08  # ratio of two rates between which no further trial is made
+SAME = 0.97  # ratio of two throughputs that count as equal
+LEVEL = 0.9  # ratio of two throughputs between which there is no collapse
+FAR_DISCOUNT = 0.85  # far above the capacity, a throughput can be too high by 1 / FEWEST_RESPONSES
+MOST_TRIALS = 16
+MOST_FRUITLESS = 6  # trials at falling rates without any sustained success
+FIRST_RATE = 10.0  # [1/s] if the run as written gives no guess
+HIGHEST_RATE = 1e6  # [1/s] of one sender, whose interval is at least 1 µs
+
+RESPONSES = 10  # times the time until the first success: the planned length of a trial
+FEWEST_RESPONSES = 6  # the same, below which a trial only guides the next one
+BURSTS = 30  # times the burst of a rate limit, which lets so much more pass once
+FEWEST_OPERATIONS, AMPLE_OPERATIONS, MOST_OPERATIONS = 100, 2000, 300_000
+CHEAP_SECONDS, MOST_SECONDS = 0.25, 20.0  # estimated CPU time of a trial's load
+GROWTH = 4  # times the operations of the last trial, at most, while the rate climbs
+
+
+@dataclass(frozen=True)
+class Step:
+    """The load of a trial."""
+
+    rate: float  # [1/s]
+    seconds: float
+
+    @property
+    def operations(self) -> float:
+        """How many operations it offers in the mean."""
+        return self.rate * self.seconds
+
+
+@dataclass(frozen=True)
+class Design:
+    """What a scenario tells about its trials before any run."""
+
+    operation_cost: float  # estimated CPU time [s] of one operation
+    second_cost: float  # that of the other loads for one simulated second
+    is_alone: bool  # whether there are no other loads
+    burst: float = 0.0  # [s] of its rate that a rate limit lets pass at once
+    batch: int = 0  # operations that fill a block
+    batch_timeout: float = 0.0  # [s]
+
+    def find_filling_time(self, rate: float) -> float:
+        """Return how long the first operation waits for its block to be cut [s]."""
+        return min(self.batch / rate, self.batch_timeout)
+
+    def find_shortest(self, rate: float) -> float:
+        """Return the length [s] of a trial that has enough operations, and more if it is cheap."""
+        # Beside other loads, the search has to tell a slight overload from chance.
+        budget = CHEAP_SECONDS if self.is_alone else GROWTH * CHEAP_SECONDS
+        cheap = min(budget / self._cost(rate), AMPLE_OPERATIONS / rate)
+        return max(cheap, FEWEST_OPERATIONS / rate)
+
+    def find_longest(self, rate: float) -> float:
+        """Return the length [s] that bounds a trial's time and memory."""
+        needed = max(GROWTH * FEWEST_OPERATIONS, RESPONSES * self.batch)
+        budget = max(MOST_SECONDS, needed * self.operation_cost)
+        return min(budget / self._cost(rate), MOST_OPERATIONS / rate)
+
+    def _cost(self, rate: float) -> float:
+        return rate * self.operation_cost + self.second_cost
+
+
+@dataclass(frozen=True)
+class Trial:
+    """A finished run at a chosen load."""
+
+    step: Step
+    reading: Reading
+
+    @property
+    def offered(self) -> float:
+        """The rate at which operations did arrive [1/s]."""
+        return self.reading.offered / self.step.seconds
+
+    @property
+    def throughput(self) -> float:
+        """The rate of successes [1/s]."""
+        return min(self.reading.throughput, self.offered)
+
+    @property
+    def sustained(self) -> float:
+        """The throughput, unless it came at the expense of other loads [1/s]."""
+        return 0.0 if self.reading.is_overloaded else self.throughput
+
+    @property
+    def merit(self) -> float:
+        """The sustained throughput [1/s], less the error that it may have far above the capacity."""
+        is_far = self.offered > MODERATE[1] * self.sustained
+        return FAR_DISCOUNT * self.sustained if is_far else self.sustained
+
+    @property
+    def is_lossless(self) -> bool:
+        """Whether all operations succeeded in the end."""
+        return self.reading.succeeded == self.reading.offered
+
+
+@dataclass(frozen=True)
+class Peak:
+    """The end of a search."""
+
+    rate: float  # [1/s]
+    is_lower_bound: bool
+    witness: Reading  # of the trial that shows what limits the rate
+
+
+@dataclass
+class Search:
+    """The trials of one load so far."""
+
+    design: Design
+    written: Reading  # of the run as written
+    trials: list[Trial] = field(default_factory=list)
+
+    def decide(self) -> Step | Peak:
+        """Return the next trial, or the result."""
+        if not self.trials:
+            return self._begin()
+        last = self.trials[-1]
+        valid = sorted(filter(self._is_long, self.trials), key=lambda trial: trial.step.rate)
+        top = max((trial.merit for trial in valid), default=0.0)
+        is_over = len(self.trials) >= MOST_TRIALS
+        if not self._is_long(last) and not is_over:
+            return self._lengthen(last, has_bracket=top > 0)
+        if not top:
+            if is_over or len(valid) >= MOST_FRUITLESS:
+                return Peak(0.0, False, last.reading)
+            return self._plan(min(last.step.rate, last.throughput or math.inf) / GROWTH)
+        equals = [trial for trial in valid if trial.merit >= SAME * top]
+        if saturated := next(filter(_is_saturated, equals), None):
+            return Peak(saturated.sustained, False, saturated.reading)
+        place = valid.index(equals[0])
+        below = valid[place - 1] if place else None
+        above = valid[place + 1] if place + 1 < len(valid) else None
+        if is_over:
+            return Peak(equals[0].sustained, False, (above or equals[0]).reading)
+        return self._enclose(below, equals[0], above)
+
+    def _begin(self) -> Step:
+        """Aim above the rate at which the busiest resource is full, by the utilization law."""
+        written = self.written
+        rate = FIRST_RATE
+        if written.throughput and written.busy:
+            rate = min(OVERLOAD * written.throughput / written.busy, HIGHEST_RATE)
+        # The run as written may have had a backlog, so its latency is not trusted far.
+        most = max(2 * self.design.find_shortest(rate), RESPONSES * self.design.batch / rate)
+        return _round(Step(rate, min(self._plan(rate).seconds, most)))
+
+    def _lengthen(self, short: Trial, has_bracket: bool) -> Step:
+        """Repeat a trial that was too short, at a lower rate if it fell far behind."""
+        is_far_behind = short.offered > MODERATE[1] * short.throughput
+        if is_far_behind and short.throughput and not has_bracket:
+            return self._plan(OVERLOAD * short.throughput)
+        return self._plan(short.step.rate)
+
+    def _enclose(self, below: Trial | None, best: Trial, above: Trial | None) -> Step | Peak:
+        """Go on from the trial with the highest throughput, and from its neighbors in rate."""
+        # Failures that do not depend on the load, such as link errors, show at a lower rate too.
+        success = below.sustained / below.offered if below and below.sustained else 1.0
+        knee = best.sustained / success
+        if best.offered > OVERLOAD * knee:
+            return self._plan(knee * (OVERLOAD if best.is_lossless else NEAR))
+        is_behind = best.offered > RESOLUTION * knee
+        if above is None:
+            return self._plan(NEAR * best.step.rate) if is_behind else self._climb(best)
+        gap = above.step.rate / best.step.rate
+        is_level = above.sustained >= LEVEL * best.sustained
+        if gap <= RESOLUTION or (is_level and (is_behind or gap <= OVERLOAD)):
+            witness = best if is_behind and best.reading.kind else above
+            return Peak(best.sustained, False, witness.reading)
+        factor = min(math.sqrt(gap), NEAR) if is_level else math.sqrt(gap)
+        return self._plan(factor * best.step.rate)
+
+    def _climb(self, best: Trial) -> Step | Peak:
+        """Raise the rate after a trial that kept up, as far as a trial's size allows."""
+        lowest = OVERLOAD * best.step.rate
+        rate = min(lowest / max(best.reading.busy, 1e-3), HIGHEST_RATE)
+        most = max(GROWTH * best.step.operations, RESPONSES * self.design.batch)
+        while rate >= lowest:
+            seconds = self._find_length(rate)
+            is_small = rate * seconds <= most or rate / OVERLOAD < lowest
+            if is_small and seconds <= self.design.find_longest(rate):
+                return _round(Step(rate, seconds))
+            rate = max(rate / OVERLOAD, lowest) if rate > lowest else 0.0
+        return Peak(best.sustained, True, Reading())
+
+    def _plan(self, rate: float) -> Step:
+        rate = min(rate, HIGHEST_RATE)
+        return _round(Step(rate, min(self._find_length(rate), self.design.find_longest(rate))))
+
+    def _find_length(self, rate: float) -> float:
+        """Return the length [s] in which a trial's start and end hardly count."""
+        design = self.design
+        if self.trials:
+            reading, earlier_rate = self.trials[-1].reading, self.trials[-1].step.rate
+        else:
+            reading, earlier_rate = self.written, self.written.throughput or rate
+        response = max(reading.response - design.find_filling_time(earlier_rate), 0.0)
+        response += design.find_filling_time(rate)
+        shortest = min(design.find_shortest(rate), design.find_longest(rate))
+        return max(shortest, RESPONSES * response, BURSTS * design.burst)
+
+    def _is_long(self, trial: Trial) -> bool:
+        """Return whether a trial was long enough to count, or as long as one may be."""
+        step, reading = trial.step, trial.reading
+        if step.seconds >= SAME * self.design.find_longest(step.rate):
+            return True
+        has_bursts = step.seconds >= SAME * BURSTS * self.design.burst
+        return has_bursts and max(step.seconds, reading.span) >= FEWEST_RESPONSES * reading.response
+
+
+def _is_saturated(trial: Trial) -> bool:
+    """Return whether a trial's throughput is the capacity, without any further trial."""
+    lowest, highest = MODERATE
+    return trial.is_lossless and lowest <= trial.offered / trial.sustained <= highest
+
+
+def _round(step: Step) -> Step:
+    """Return a step with three digits, which name its folder."""
+    return Step(float(f"{step.rate:.3g}"), float(f"{step.seconds:.3g}"))
