@@ -48,6 +48,7 @@ def add_parser(commands: Commands) -> None:
             "fidelity",
             "theory",
             "overload",
+            "capacity",
             "openssl",
             "all",
         ),
@@ -63,7 +64,8 @@ def add_parser(commands: Commands) -> None:
         "shipped one, simulated at packet level and at message level; all (the default): all of "
         "these; theory: the error rates of "
         "intervals and verdicts, in scenarios with known answers; overload: the error rates of "
-        "the mark 'overloaded', in scenarios of known capacity; openssl: 'calibrate' against "
+        "the mark 'overloaded', in scenarios of known capacity; capacity: the error of the "
+        "quantity 'capacity' in such scenarios; openssl: 'calibrate' against "
         "'openssl speed' on this machine",
     )
     reproduce.add_argument(
@@ -78,15 +80,16 @@ def add_parser(commands: Commands) -> None:
         type=_to_seeds,
         help="for 'reproduce theory': the draws, each of which has run numbers and parameters of "
         "its own, and takes minutes (default: 101-102); for 'reproduce overload': the draws, of "
-        "33 short runs each (default: 201-210)",
+        "33 short runs each (default: 201-210); for 'reproduce capacity': the draws, of 14 "
+        "designs each (default: 301-305)",
     )
     reproduce.add_argument(
         "--only",
         metavar="NAME",
         action="append",
         default=[],
-        help="for 'reproduce theory' and 'overload': only this scenario, such as md1-70, find or "
-        "mqtt-link; can be repeated",
+        help="for 'reproduce theory', 'overload' and 'capacity': only this scenario, such as "
+        "md1-70, find or mqtt-link; can be repeated",
     )
     reproduce.add_argument(
         "--runs",
@@ -152,8 +155,10 @@ def execute(options: argparse.Namespace) -> int:
         raise BadInput("reproduce: --figure applies only to 'fabric'")
     if options.figure not in (None, *fabric_runs.VARIED):
         raise BadInput(f"--figure: expected a figure from 9 to 20, got '{options.figure}'")
-    if (options.seeds or options.only) and options.what not in ("theory", "overload"):
-        raise BadInput("reproduce: --seeds and --only apply only to 'theory' and 'overload'")
+    if (options.seeds or options.only) and options.what not in ("theory", "overload", "capacity"):
+        raise BadInput(
+            "reproduce: --seeds and --only apply only to 'theory', 'overload' and 'capacity'"
+        )
     if options.measure and options.what != "broker":
         raise BadInput("reproduce: --measure applies only to 'broker'")
     if options.measure:
@@ -176,6 +181,11 @@ def execute(options: argparse.Namespace) -> int:
 
         out, seeds = options.out / "overload", options.seeds or overload.SEEDS
         code = _reproduce(out, lambda: overload.run(out, options.jobs, seeds, options.only))
+    if options.what == "capacity":
+        from ..reproduce import capacity
+
+        out, seeds = options.out / "capacity", options.seeds or capacity.SEEDS
+        code = _reproduce(out, lambda: capacity.run(out, options.jobs, seeds, options.only))
     if options.what == "openssl":
         from ..reproduce import openssl
 
