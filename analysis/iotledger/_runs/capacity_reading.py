@@ -19,8 +19,8 @@ from .._subjects import load as utilization
 from .._subjects.flows import Flow
 from .._subjects.tables import Tables
 
-# The limits that refuse work without a queue, by the cause that events.csv records.
-LIMITS = {Cause.CONCURRENCY_LIMIT: "calls", Cause.ENDORSER_LIMIT: "calls"}
+# The kinds of waits.csv in which work waits by design, however light the load is.
+BATCHES = ("batch", "gateway batch", "sleep")
 
 
 @dataclass(frozen=True)
@@ -58,7 +58,7 @@ def read(tables: Tables, load: _core.Load) -> Reading:
     is_steady = last > first + 2 * ends[0]
     period = (first + ends[0], last) if is_steady else (first, first + ends[-1])
     uses = _find_uses(tables, *period)
-    kind, node = _find_full(tables, uses, latency)
+    kind, node = _find_full(tables, uses, *period)
     return Reading(
         offered,
         len(ends),
@@ -143,18 +143,23 @@ def _find_uses(tables: Tables, begin: float, end: float) -> list[utilization.Use
     return utilization.uses(tables.load, pd.DataFrame([span]))[1]
 
 
-def _find_full(tables: Tables, uses: list[utilization.Use], latency: float) -> tuple[str, str]:
-    """Return the kind and node of a saturated resource, of a limit, or else of a long queue.
+def _find_full(
+    tables: Tables, uses: list[utilization.Use], begin: float, end: float
+) -> tuple[str, str]:
+    """Return the kind and node of what was full during a time [s], if anything was.
 
-    @param latency the shortest one [s]; a queue is long if its wait exceeds it
+    That is a saturated resource, or else a queue that was occupied, or else a limit that refused.
     """
     if uses and uses[0].busy >= utilization.FULL:
         return uses[0].kind, uses[0].node
-    refusals = tables.events[tables.events["cause_code"].isin(list(LIMITS))]
+    waits = tables.waits[(tables.waits["time_s"] > begin) & ~tables.waits["kind"].isin(BATCHES)]
+    # By Little's law, these had at least one waiting item on average, at each of their nodes.
+    occupied = waits[waits["waited_s"] >= waits["nodes"] * (end - begin)]
+    if len(occupied):
+        longest = occupied.iloc[(occupied["waited_s"] / occupied["arrivals"]).argmax()]
+        return str(longest["kind"]), str(longest["node"])
+    events = tables.events[tables.events["time_s"] > begin]
+    refusals = events[events["cause_code"] == Cause.CONCURRENCY_LIMIT]
     if len(refusals):
-        most = refusals.loc[refusals["count"].astype(float).fillna(1.0).idxmax()]
-        return LIMITS[most["cause_code"]], str(most["node"])
-    longest = max(uses, key=lambda use: use.wait, default=None)
-    if longest and longest.wait > latency:
-        return longest.kind, longest.queue
+        return "calls", str(tables.of_nodes(refusals, "gateway").iloc[0])
     return "", ""
