@@ -24,7 +24,7 @@ TEXTS = (  # columns that are text in every table that has them
     "Name", "application", "arguments", "attributes", "broker", "cause", "cause_code", "cell", "chaincode",
     "changed_in", "channel", "client", "collection", "detail", "difference", "digest", "end", "error", "event",
     "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile", "index",
-    "key", "kind", "leader", "link", "link_entries", "link_profile", "meaning", "message", "names", "namespace",
+    "key", "kind", "leader", "link", "link_entries", "link_profile", "load", "meaning", "message", "names", "namespace",
     "nat_action", "node", "object_type", "operation", "orderer", "organization", "origin", "other_peer", "other_value",
     "outcome", "party", "pattern", "payload", "peer", "policy", "profile", "property", "protocol", "provider",
     "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round", "scheme", "section",
@@ -1298,6 +1298,32 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "1/s",
                 "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
                 "transaction until the last one finished."),
+        },
+    },
+    "capacities": {
+        "row": (
+            "One row per run and load, with the capacity that further runs (trials) have measured. The table is "
+            "written only if answer, require or best asks for a capacity."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run, whose random numbers the trials use."),
+            "load": ("text", "", "Name of the load, as in capacity of NAME."),
+            "section": ("text", "", "Section of the scenario that offers the load."),
+            "outcome": (
+                "text", "",
+                "measured; over if the load was served at the highest rate tried, so that the capacity is only a "
+                "lower bound; failed if a trial ended with an error; no-rate if the load has no rate to raise; or"
+                " not-asked."),
+            "capacity": (
+                "real", "1/s",
+                "Highest rate of successful operations that was sustained. Empty unless the outcome is measured "
+                "or over."),
+            "kind": (
+                "text", "",
+                "Kind of the resource or queue that was full at this rate, as in load.csv and waits.csv. Empty if"
+                " none was."),
+            "node": ("text", "", "Node that has this resource or queue."),
+            "detail": ("text", "", "The error of the trial that failed, or why there is no rate to raise."),
         },
     },
     "causes": {

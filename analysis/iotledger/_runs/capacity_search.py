@@ -19,6 +19,7 @@ from .. import _core
 from .._base import effort
 from .._base.progress import Progress
 from .._results import merge
+from .._store.capacity_table import READING
 from .._subjects.tables import Tables
 from . import capacity_reading, executors, variants
 from .capacity_reading import Reading
@@ -27,7 +28,6 @@ from .fork_server import SERVERS
 from .plan import Plan
 from .scenario import Scenario
 
-READING = "reading.json"  # in the folder of a trial
 LARGEST_KEPT_RUN = 1_000_000  # [B]; of a larger one, only the scenario and the reading stay
 
 

@@ -17,7 +17,7 @@ from .. import _core
 from .._base import effort
 from .._base.definitions import CAPACITY
 from .._base.heading import read_heading
-from .._base.points import ASKING, expand, file_name
+from .._base.points import expand, file_name
 from .._base.progress import Progress, Silent
 from .._base.refusals import without_place
 from .._evaluation import conditions, loads
@@ -29,9 +29,6 @@ from .workers import Task
 
 if TYPE_CHECKING:
     from .capacity_search import Capacity, Request
-
-# What a trial leaves out of its point's scenario. None of it changes a simulation.
-FOR_RESULTS = (*ASKING, "check")
 
 
 class Run(NamedTuple):
@@ -90,7 +87,7 @@ class CapacityStep:
             for run in runs:
                 capacity_table.write(run.folder, [])
             return
-        points = {number: _for_trials(point) for number, point in self.points().items()}
+        points = self.points()
         rows: dict[Run, dict[str, Row]] = {run: {} for run in runs}
         requests: list[tuple[Run, Request]] = []
         for run in runs:
@@ -152,11 +149,6 @@ class CapacityStep:
             if len(requests) == 1:
                 return [" ".join(without_place(error).split())]
             return [self._search([request], jobs, executor)[0] for request in requests]
-
-
-def _for_trials(point: Scenario) -> Scenario:
-    """Return a point's scenario without what it asks of its results."""
-    return point.copy().update({key: None for key in FOR_RESULTS if key in point.core.written})
 
 
 def _make_request(point: Scenario, load: str, place: int, run: Run) -> Request:
