@@ -14,6 +14,7 @@ import warnings
 
 import pytest
 import yaml
+from matplotlib.legend import Legend
 from scipy import stats
 
 import iotledger as il
@@ -263,7 +264,7 @@ def test_trials_run_with_a_plug_in_an_executor_and_a_fault_but_without_the_check
 
 @pytest.mark.long
 def test_trials_are_cut_into_partitions_as_the_runs_are(run, tmp_path):
-    bridged = ("--set", "traffic.bridgedBrokers=2", "--set", "network.link.rate=1Mbps")
+    bridged = ("--set", "mqtt.bridgedBrokers=2", "--set", "network.link.rate=1Mbps")
 
     printed, said, code = run(SENSORS, *bridged, "--cores", "2", "--json")
 
@@ -343,7 +344,7 @@ def test_a_lower_bound_is_over_n_everywhere_and_ties_with_higher_values(run, sea
         "authentication.capacity-over",
     ]
     assert "over 500" in (tmp_path / "out" / "report.html").read_text("utf-8")
-    legend = result.plot("capacity").axes[0].get_legend()
+    legend = result.plot("capacity").findobj(Legend)[0]
     assert Symbol.LOWER_BOUND.words in [text.get_text() for text in legend.get_texts()]
 
 
@@ -366,7 +367,7 @@ def test_a_point_that_is_overloaded_as_written_keeps_its_capacity_and_can_win(
 
 
 @pytest.mark.long
-def test_a_grid_of_18_points_has_both_tables(run, searched):
+def test_a_grid_of_18_points_has_both_tables(run, searched, tmp_path):
     searched(lambda request: exact(10.0 * request.scenario.get("authentication.parties.tag")))
     swept = ("--sweep", "link.delay=1ms,10ms,50ms", "--sweep", "parties.tag=1,2,3,4,5,6")
 
@@ -375,7 +376,7 @@ def test_a_grid_of_18_points_has_both_tables(run, searched):
     lines = [line.split() for line in printed.splitlines()]
     assert "mean latency [ms]:" in printed and "capacity [1/s]:" in printed
     assert ["50ms", "10.0", "20.0", "30.0", "40.0", "50.0", "60.0"] in lines
-    assert len(lines) <= 25
+    assert len(str(il.Result(tmp_path / "out").answer).splitlines()) <= 22
 
 
 def test_a_trial_that_fails_loses_only_its_own_capacity(run, searched, tmp_path):
@@ -483,7 +484,8 @@ def test_advice_is_about_the_other_clauses(run, searched, tmp_path):
     _, said, _ = run(SERVER, "--require", "capacity > 60 and mean latency < 15ms", "--advice")
 
     advice = il.Result(tmp_path / "out").answer.advice
-    assert advice.figure == "mean latency" and advice.experiments[0].measured.passed
+    assert advice.figure == "mean latency" and advice.baseline.passed is False
+    assert all(experiment.measured.value for experiment in advice.experiments)
     assert "the advice leaves out the capacity" in said
 
 
@@ -496,13 +498,13 @@ def test_device_programs_have_no_rate(run, executed, command):
         METERS.replace("PROGRAM", "silent"), "--set", "answer=[capacity]", command=command
     )
 
-    assert code == 0 and "expected a load with a rate to raise, got meter" in said
+    assert code == 0 and "expected a load with a rate to raise, got 'meter'" in said
     assert "iot-ledger find" in said and trials(executed) == []
 
 
 def test_recorded_arrivals_are_refused_in_a_condition_before_any_run(run, tmp_path, executed):
     (tmp_path / "times.csv").write_text("0.5\n1\n1.5\n", encoding="utf-8")
-    text = "traffic: { publishers: { arrivals: recorded, recording: times.csv } }"
+    text = "traffic: { publishers: { arrivals: recorded, times: times.csv } }"
 
     _, said, code = run(text, "--require", "capacity > 5")
 

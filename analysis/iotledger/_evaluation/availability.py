@@ -106,8 +106,8 @@ def find_lack(term: Term, scenario: _core.Scenario) -> Mismatch | None:
 def _lacks_rate(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what is wrong if some of the loads that a capacity stands for cannot be raised."""
     may_be_recorded = loads.may_be_recorded(term.subject, scenario)
-    if may_be_recorded and term.row:  # a full name from summary.csv
-        return None
+    if may_be_recorded and term.subject and not conditions.OF_LOAD.fullmatch(term.text):
+        return None  # it names the group of the recorded value
     lack = loads.find_lack(term.subject, term.text, scenario)
     lack = lack or loads.find_left_out(term.subject, term.text, scenario)
     if lack and may_be_recorded:

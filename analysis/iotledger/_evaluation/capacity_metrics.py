@@ -10,7 +10,7 @@ from functools import partial
 
 from .._base.definition import HIGHER
 from .._base.definitions import CAPACITY
-from .._store.capacity_table import FAILED, MEASURED, OVER, TABLE
+from .._store.capacity_table import OVER, TABLE
 from .._subjects import capacities
 from .._subjects.subject import Tables
 from . import loads
@@ -33,7 +33,7 @@ class CapacityMetrics:
     def __init__(self, tables: Tables, samples: Samples):
         self._tables, self._samples = tables, samples
         rows = tables.capacities
-        tried = set(rows.loc[rows["outcome"].isin((MEASURED, OVER, FAILED)), "load"])
+        tried = capacities.list_tried(tables)
         sections = dict(zip(rows["load"], rows["section"]))
         self._loads = [_Load(name, section, name in tried) for name, section in sections.items()]
 

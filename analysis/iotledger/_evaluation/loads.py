@@ -91,5 +91,6 @@ def _describe_lack(
 
 
 def _describe_obstacles(text: str, loads: Sequence[_core.Load]) -> Mismatch:
-    found = listed([f"{load.name} ({load.obstacle})" for load in loads])
-    return Mismatch("a load with a rate to raise", found, text, USE_FIND, is_quoted=False)
+    names = ", ".join(load.name for load in loads)
+    reasons = dict.fromkeys(load.obstacle for load in loads)
+    return Mismatch("a load with a rate to raise", names, text, "; ".join([*reasons, USE_FIND]))

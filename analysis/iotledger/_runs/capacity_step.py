@@ -45,7 +45,7 @@ class CapacityStep:
 
     scenario: Scenario
     points: Callable[[], Mapping[int, Scenario]]  # returns each point's scenario as written
-    progress: Callable[[], Progress | None] = lambda: None
+    progress: Callable[[], Progress] | None = None
     options: Mapping[str, Any] = field(default_factory=dict)  # of `sweeps.make_plan`
     announce: Callable[[], None] | None = None  # is called before the first trial is executed
     # The error of each measurement that has failed. A repeated command tries these again.
@@ -56,7 +56,7 @@ class CapacityStep:
         cls,
         scenario: Scenario,
         plan: Plan,
-        progress: Callable[[], Progress | None],
+        progress: Callable[[], Progress] | None,
         announce: Callable[[], None] | None = None,
     ) -> CapacityStep:
         """Return the step for a sweep, whose trials are made as its runs are."""
@@ -64,7 +64,7 @@ class CapacityStep:
         def list_points() -> dict[int, Scenario]:
             core = former_defaults.apply(plan.out, scenario.core)[0] if plan.keep else scenario.core
             return {
-                point.number: Scenario(core.at_point(point.values), scenario.objects)
+                point.number: Scenario(core.at_point(dict(point.values)), scenario.objects)
                 for point in (plan.points if core is scenario.core else expand(core))
             }
 
@@ -198,7 +198,7 @@ def estimate_seconds(run: Path) -> float:
 class _Rounds:
     """Implements `Progress` for trials, of which each round gets a display of its own."""
 
-    def __init__(self, make: Callable[[], Progress | None], announce: Callable[[], None] | None):
+    def __init__(self, make: Callable[[], Progress] | None, announce: Callable[[], None] | None):
         self._make, self._announce = make, announce
         self._shown: Progress = Silent()
 
@@ -206,7 +206,7 @@ class _Rounds:
         if self._announce:
             self._announce()
             self._announce = None
-        self._shown = self._make() or Silent()
+        self._shown = self._make() if self._make else Silent()
         self._shown.begin(total, kept, jobs, expected)
 
     def update(

@@ -73,7 +73,7 @@ def execute(
             def finish_stages(plans: Sequence[Plan]) -> None:
                 run_stages(plans)
                 if measure:
-                    _measure(plans, study, measured, lambda tasks: measure(tasks, jobs, executor))
+                    _measure(plans, study, measured, measure, jobs, executor)
 
             stages = _run_stages(study, plan, planner, finish_stages)
             points = [_at_stage(point, study) for point in plan.points]
@@ -93,7 +93,9 @@ def _measure(
     plans: Sequence[Plan],
     study: Study,
     measured: dict[tuple[int, int], Task],
-    measure: Callable[[Sequence[Task]], None],
+    measure: Measurer,
+    jobs: int | None,
+    executor: Any,
 ) -> None:
     """Gives the runs of some stages their capacities, which do not depend on a run's length.
 
@@ -102,7 +104,7 @@ def _measure(
     tasks = [task for plan in plans for task in plan.tasks]
     first = [task for task in tasks if (task.point, task.run) not in measured]
     measured.update({(task.point, task.run): task for task in first})
-    measure(first)
+    measure(first, jobs, executor)
     for task in first:
         if (Path(task.folder) / capacity_table.FILE).is_file():
             study.courses[task.point].pay_trials(capacity_step.estimate_seconds(Path(task.folder)))

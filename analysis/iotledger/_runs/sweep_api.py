@@ -117,7 +117,7 @@ def sweep(
     advise = partial(speedups.advise, scenario.core, plan.points, traces)
     shown = for_caller if progress else None
     adviser = Adviser(scenario.core, plan, advice, jobs, executor, shown, objects=scenario.objects)
-    step = CapacityStep.from_plan(scenario, plan, shown or (lambda: None))
+    step = CapacityStep.from_plan(scenario, plan, shown)
     cache = OutputCache(plan, (jobs, replace), is_enabled=not (temporary or advice or executor))
     complaints = cache.load()
     if complaints is None:

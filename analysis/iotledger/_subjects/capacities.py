@@ -34,9 +34,11 @@ class Capacities(Subject):
             yield Quantity(point, name_row(load), rows[CAPACITY], rows, is_lower_bound=is_over)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Say for which loads a trial has failed."""
-        failed = tables.capacities[tables.capacities["outcome"] == FAILED]
-        for _, rows in failed.groupby("load", sort=False):
+        """Say where a trial has failed, or a load lacks the rate that it has at other points."""
+        every = tables.capacities
+        is_tried = every["load"].isin(list_tried(tables))
+        missing = every[is_tried & every["outcome"].isin((FAILED, NO_RATE))]
+        for _, rows in missing.groupby(["load", "outcome"], sort=False):
             more = rows["point"].nunique() - 1
             place = tables.tell_place(rows) + (f" and at {more} more" if more else "")
             yield f"The capacity of {speak(rows)} is missing{place}: {explain(rows)}"
@@ -77,6 +79,12 @@ def speak(rows: pd.DataFrame) -> str:
     return OPERATION_LABELS["pubcheck"] if section == "keyVerification" else load
 
 
+def list_tried(tables: Tables) -> set[str]:
+    """Return the loads for which trials were made at any point."""
+    rows = tables.capacities
+    return set(rows.loc[rows["outcome"].isin((MEASURED, OVER, FAILED)), "load"])
+
+
 @once
 def by_load(tables: Tables) -> dict[tuple[int, str], pd.DataFrame]:
     """Return the rows of each point and load."""
@@ -107,13 +115,24 @@ def explain(rows: pd.DataFrame) -> str:
 
 def find_full(rows: pd.DataFrame) -> tuple[str, str]:
     """Return the kind and the node of what was full in most of some runs; empty if nothing was."""
-    ((full, _),) = Counter(zip(rows["kind"], rows["node"])).most_common(1)
-    return full
+    ((kind, _),) = Counter(rows["kind"]).most_common(1)
+    ((node, _),) = Counter(rows.loc[rows["kind"] == kind, "node"]).most_common(1)
+    return kind, node
+
+
+def find_role(tables: Tables, rows: pd.DataFrame) -> str:
+    """Return the role of that node; empty if there is none."""
+    _, node = find_full(rows)
+    return str(tables.of_nodes(rows[rows["node"] == node], "role").iloc[0])
 
 
 def name_full(rows: pd.DataFrame) -> str:
     """Return the same in words, as in `the CPU of broker`."""
-    kind, node = find_full(rows)
+    return name_resource(*find_full(rows))
+
+
+def name_resource(kind: str, node: str) -> str:
+    """Return words for a resource or queue; nothing without a kind."""
     return NAMES.get(kind, f"the {kind} of {{}}").format(node) if kind else ""
 
 

@@ -206,7 +206,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         brief_failures=[brief for _, brief in failure_lines],
         advice=limit.advice,
         flat_keys=[axis.key for axis in flat],
-        full=capacity_sentences.describe_full([*figures, *required], regions),
+        full=capacity_sentences.describe_full([*figures, *required], tables, regions),
     )
 
 

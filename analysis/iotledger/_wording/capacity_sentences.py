@@ -5,19 +5,19 @@
 
 from __future__ import annotations
 
-from typing import Sequence
+from typing import Mapping, Sequence
 
 from .._base.text import noun
 from .._evaluation import evaluator
 from .._evaluation.answer_figures import Figure
 from .._evaluation.conditions import parse_term
-from .._subjects.capacities import NOTHING
+from .._subjects import capacities
 from .._subjects.tables import Tables
 from .answer_sentences import MOST_NAMED
 from .regions import Regions
 
 
-def describe_full(figures: Sequence[Figure], regions: Regions) -> list[str]:
+def describe_full(figures: Sequence[Figure], tables: Tables, regions: Regions) -> list[str]:
     """Return a line for each load, with the resource or queue that was full at its capacity."""
     by_load = {
         figure.subject: figure for figure in figures if figure.is_capacity and figure.subject
@@ -25,14 +25,27 @@ def describe_full(figures: Sequence[Figure], regions: Regions) -> list[str]:
     lines = []
     for load, figure in by_load.items():
         front = f"of {load}: " if figure.label != figure.measure else ""
-        lines.append(front + _describe_load(figure, regions))
+        lines.append(front + _describe_load(_group_points(figure, tables), regions))
     return lines
 
 
-def _describe_load(figure: Figure, regions: Regions) -> str:
-    groups: dict[str, list[int]] = {}
-    for point, name in figure.full.items():
-        groups.setdefault(name or NOTHING, []).append(point)
+def _group_points(figure: Figure, tables: Tables) -> dict[str, list[int]]:
+    """Return the points by what was full. The nodes of one role are named together."""
+    alike: dict[tuple[str, str], list[int]] = {}
+    for point in figure.full:
+        rows = capacities.measured(tables)[point, figure.quantity.rpartition(".")[0]]
+        kind, node = capacities.find_full(rows)
+        alike.setdefault((kind, capacities.find_role(tables, rows) or node), []).append(point)
+    groups = {}
+    for (kind, role), points in alike.items():
+        name, *others = {figure.full[point] for point in points}
+        if others:
+            name = capacities.name_resource(kind, f"one {role}")
+        groups[name or capacities.NOTHING] = points
+    return groups
+
+
+def _describe_load(groups: Mapping[str, list[int]], regions: Regions) -> str:
     (first, points), *others = sorted(groups.items(), key=lambda group: -len(group[1]))
     if not regions.places.axes:
         return f"{first} was full"

@@ -142,8 +142,7 @@ def _find_full(tables: Tables, figure: Figure, point: int) -> tuple[str, str] | 
     rows = capacities.measured(tables).get((point, figure.quantity.rpartition(".")[0]))
     if rows is None or not figure.is_capacity:
         return None
-    kind, node = capacities.find_full(rows)
-    return kind, tables.of_nodes(rows[rows["node"] == node], "role").iloc[0]
+    return capacities.find_full(rows)[0], capacities.find_role(tables, rows)
 
 
 def _kind_of(figure: Figure) -> str:
