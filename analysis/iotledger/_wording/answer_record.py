@@ -390,6 +390,8 @@ def _grid(answer: Answer, room: int) -> list[str]:
     marks = list(find_marks(answer.judgments, answer.chosen).values())
     count = len(answer.table.head) - answer.table.text_columns - any(marks)
     capacities = [figure.label for figure in answer.figures if figure.is_capacity]
+    checks = [check for of_point in answer.checks.values() for check in of_point]
+    capacities += {check.label for check in checks if check.is_capacity and check.label}
     fewest = min(count, 2) if capacities and len(answer.points) <= MOST_WITH_CAPACITY else 0
     for shown in range(count, 0, -1):
         lines = answer_grid.draw_grid(answer.table, answer.main, marks, shown, capacities)
