@@ -462,7 +462,7 @@ class FabricSection : public Section
         AddRoundLengths(point, ledger);
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.ledger = OutlineLedger(point);
-        const auto loads = ListRoundLoads(ledger.workload);
+        const auto loads = ListRoundLoads(point, ledger);
         outline.loads.insert(outline.loads.end(), loads.begin(), loads.end());
     }
 

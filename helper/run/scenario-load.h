@@ -37,7 +37,9 @@ struct ScenarioLoad
     std::vector<std::string> steps{};
     /// The key of its senders in nodes.csv, if other loads have the same flow; otherwise empty.
     std::string senders{};
-    bool isAlone{false}; //!< whether no other load runs at the same time; OutlineScenario sets it
+    bool fillsBlocks{false}; //!< whether its operations wait until a ledger cuts their block
+    /// Whether its flows are the only ones at the time. OutlineScenario sets it.
+    bool isAlone{false};
 
     /// Gives the load the arrivals of a trial, in a resolved scenario. Null if it has an obstacle.
     std::function<void(ScenarioValue& resolved, const LoadTrial& trial)> setTrial{};

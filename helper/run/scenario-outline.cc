@@ -78,12 +78,16 @@ OutlineTransport(const ScenarioPoint& point)
 void
 RelateLoads(const ScenarioPoint& point, std::vector<ScenarioLoad>& loads)
 {
+    // These turn messages into transactions, which are a flow of their own.
+    const bool hasFollowers = point.Has("anchoring") || point.Has("platform");
     for (auto& load : loads)
     {
         // Rounds run one after another.
-        load.isAlone = std::all_of(loads.begin(), loads.end(), [&load](const auto& other) {
-            return &other == &load || (other.section == "workload" && load.section == "workload");
-        });
+        load.isAlone =
+            !hasFollowers && std::all_of(loads.begin(), loads.end(), [&load](const auto& other) {
+                return &other == &load ||
+                       (other.section == "workload" && load.section == "workload");
+            });
         if (point.Has("serve") && load.obstacle.empty())
         {
             load.obstacle = "real programs take part in the run";

@@ -16,15 +16,23 @@ namespace ns3
 namespace iotledger
 {
 
-struct WorkloadSpec;
+class ScenarioFields;
+struct WorkloadSettings;
 
 /**
  * Returns a load for each reported round, except for pauses and single calls such as InitLedger.
  *
- * The trial of a round has the rounds before it as they are, so that it finds their state, and none
- * of those after it. In the trial of another section's load, the first of these loads runs.
+ * The trial of a round has the rounds before it, so that it finds their state, and none of those
+ * after it. If it walks through that state, as with `asset${index}`, the rounds that write it get
+ * at least as many transactions as the trial. In the trial of another section's load, the first of
+ * these loads runs.
+ *
+ * By default, a worker sleeps for at least 1 ms before each transaction of a fixed rate. That
+ * limits the trial's way of sending and not the ledger, so a trial has this limit only if it is
+ * written.
  */
-std::vector<ScenarioLoad> ListRoundLoads(const WorkloadSpec& workload);
+std::vector<ScenarioLoad> ListRoundLoads(const ScenarioFields& scenario,
+                                         const WorkloadSettings& settings);
 
 } // namespace iotledger
 } // namespace ns3

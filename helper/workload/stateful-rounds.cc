@@ -38,6 +38,7 @@ struct RoundCall
     StateAccess access{StateAccess::UNKNOWN};
     std::string key{};       //!< the template of its first argument
     std::string keyPrefix{}; //!< with which all values of that template begin
+    bool progresses{false};
 };
 
 using DistinctCalls = std::map<std::pair<std::string, StateAccess>, RoundCall>;
@@ -81,6 +82,16 @@ FindKeyPrefix(const std::string& key)
     return key.substr(0, placeholder) + (isClient ? "client" : "");
 }
 
+/// @return whether any argument of an operation does. @throws std::invalid_argument
+bool
+Progresses(const OperationSpec& operation, const RoundSpec& round)
+{
+    const auto templates = operation.GetTemplates();
+    return std::any_of(templates.begin(), templates.end(), [&round](const std::string& text) {
+        return Progresses(text, round);
+    });
+}
+
 /// @throws std::invalid_argument if the round lacks an argument of the operation.
 StateAccess
 FindAccess(const OperationSpec& operation, const RoundSpec& round, const std::string& chaincode)
@@ -104,14 +115,7 @@ FindAccess(const OperationSpec& operation, const RoundSpec& round, const std::st
     {
         return access;
     }
-    for (const auto& text : operation.GetTemplates())
-    {
-        if (Progresses(text, round))
-        {
-            return StateAccess::QUERY;
-        }
-    }
-    return StateAccess::SAME_QUERY;
+    return Progresses(operation, round) ? StateAccess::QUERY : StateAccess::SAME_QUERY;
 }
 
 std::vector<RoundCall>
@@ -131,8 +135,11 @@ ListRoundCalls(const RoundSpec& round,
         const auto key = operation.arguments.empty() ? "" : operation.arguments.front();
         try
         {
-            calls.push_back(
-                {name, FindAccess(operation, round, chaincode), key, FindKeyPrefix(key)});
+            calls.push_back({name,
+                             FindAccess(operation, round, chaincode),
+                             key,
+                             FindKeyPrefix(key),
+                             Progresses(operation, round)});
         }
         catch (const std::invalid_argument&)
         {
@@ -226,6 +233,30 @@ FindStatefulRounds(const WorkloadSettings& settings,
         areStateful.push_back(place < readingRounds && !onlyRepeatsQueries[place]);
     }
     return areStateful;
+}
+
+std::vector<RoundAccess>
+FindRoundAccess(const WorkloadSettings& settings, const std::string& chaincode)
+{
+    DistinctCalls earlier;
+    std::vector<RoundAccess> accesses;
+    for (const auto& round : settings.workload.rounds)
+    {
+        const auto calls = ListRoundCalls(round, settings.operations, chaincode);
+        auto& access = accesses.emplace_back();
+        for (const auto& call : calls)
+        {
+            access.progresses |= call.progresses;
+            access.findsState |= !FindsNothing(call, calls, earlier);
+            access.isOrdered |=
+                call.access != StateAccess::QUERY && call.access != StateAccess::SAME_QUERY;
+        }
+        for (const auto& call : calls)
+        {
+            earlier.emplace(std::pair(call.operation, call.access), call);
+        }
+    }
+    return accesses;
 }
 
 } // namespace iotledger

@@ -34,6 +34,18 @@ std::vector<bool> FindStatefulRounds(const WorkloadSettings& settings,
                                      const std::string& chaincode,
                                      bool hasOtherWriters);
 
+/// How the transactions of a round use the ledger, as far as its operations tell. Internal.
+struct RoundAccess
+{
+    bool progresses{false}; //!< whether their arguments change as it goes on, as with ${index}
+    bool findsState{false}; //!< whether they may depend on what other transactions have written
+    bool isOrdered{false};  //!< whether any of them may go into a block
+};
+
+/// @return the access of each round. @param chaincode the value of `fabric.chaincode`
+std::vector<RoundAccess> FindRoundAccess(const WorkloadSettings& settings,
+                                         const std::string& chaincode);
+
 } // namespace iotledger
 } // namespace ns3
 

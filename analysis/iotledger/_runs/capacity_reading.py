@@ -31,7 +31,7 @@ class Reading:
     succeeded: int = 0
     throughput: float = 0.0  # [1/s], as `measure_throughput` has it
     response: float = 0.0  # [s] from the first arrival until the first success
-    span: float = 0.0  # [s] from the first arrival until the last success
+    span: float = 0.0  # [s] from the first arrival until the success that gives the throughput
     busy: float = 0.0  # the highest utilization of a resource
     kind: str = ""  # of the resource or queue that was full, if any
     node: str = ""
@@ -54,6 +54,7 @@ def read(tables: Tables, load: _core.Load) -> Reading:
         return Reading(offered)
     ends = np.sort(successes["end"].to_numpy()) - first
     latency = sum(_find_shortest_latency(step) for step in steps)
+    throughput, span = measure_throughput(ends, latency)
     # Until the first success, work may not have reached the bottleneck.
     is_steady = last > first + 2 * ends[0]
     period = (first + ends[0], last) if is_steady else (first, first + ends[-1])
@@ -62,9 +63,9 @@ def read(tables: Tables, load: _core.Load) -> Reading:
     return Reading(
         offered,
         len(ends),
-        measure_throughput(ends, latency),
+        throughput,
         float(ends[0]),
-        float(ends[-1]),
+        span,
         max((use.busy for use in uses), default=0.0),
         kind,
         node,
@@ -72,10 +73,10 @@ def read(tables: Tables, load: _core.Load) -> Reading:
     )
 
 
-def measure_throughput(ends: NDArray[np.float64], latency: float) -> float:
-    """Return the highest mean rate of successes since the start, once half of them are done [1/s].
+def measure_throughput(ends: NDArray[np.float64], latency: float) -> tuple[float, float]:
+    """Return the highest mean rate of successes [1/s] once half are done, and when that is [s].
 
-    Counting from the start credits no work twice, as the slope of the completions does where
+    The mean counts from the start. That credits no work twice, as the slope of the completions does where
     operations with several phases finish in a bunch. The highest mean leaves out a late tail, such
     as a last block that waits for its timeout.
 
@@ -85,7 +86,9 @@ def measure_throughput(ends: NDArray[np.float64], latency: float) -> float:
     earlier = np.arange(len(ends))
     times = ends - latency
     is_counted = (earlier >= len(ends) // 2) & (times > 0)
-    return float(np.max(earlier[is_counted] / times[is_counted], initial=0.0))
+    rates = np.divide(earlier, times, out=np.zeros(len(ends)), where=is_counted)
+    highest = rates.argmax()
+    return float(rates[highest]), float(ends[highest])
 
 
 def find_start(tables: Tables) -> float:

@@ -32,7 +32,7 @@ RESPONSES = 10  # times the time until the first success: the planned length of 
 FEWEST_RESPONSES = 6  # the same, below which a trial only guides the next one
 BURSTS = 30  # times the burst of a rate limit, which lets so much more pass once
 FEWEST_OPERATIONS, AMPLE_OPERATIONS, MOST_OPERATIONS = 100, 2000, 300_000
-CHEAP_SECONDS, MOST_SECONDS = 0.25, 20.0  # estimated CPU time of a trial's load
+CHEAP_SECONDS, MOST_SECONDS = 0.4, 20.0  # estimated CPU time of a trial's load
 GROWTH = 4  # times the operations of the last trial, at most, while the rate climbs
 
 
@@ -60,22 +60,34 @@ class Design:
     batch: int = 0  # operations that fill a block
     batch_timeout: float = 0.0  # [s]
 
-    def find_filling_time(self, rate: float) -> float:
-        """Return how long the first operation waits for its block to be cut [s]."""
-        return min(self.batch / rate, self.batch_timeout)
+    def predict_response(self, response: float, earlier_rate: float, rate: float) -> float:
+        """Return the time until the first success [s] at a rate, from that at an earlier rate."""
+        if not self.batch:
+            return response
+        before, after = (
+            min(self.batch / each, self.batch_timeout) for each in (earlier_rate, rate)
+        )
+        filling = min(response, before)  # a block that is cut by its size in bytes fills sooner
+        return response - filling + filling * after / before
 
     def find_shortest(self, rate: float) -> float:
         """Return the length [s] of a trial that has enough operations, and more if it is cheap."""
         # Beside other loads, the search has to tell a slight overload from chance.
         budget = CHEAP_SECONDS if self.is_alone else GROWTH * CHEAP_SECONDS
         cheap = min(budget / self._cost(rate), AMPLE_OPERATIONS / rate)
-        return max(cheap, FEWEST_OPERATIONS / rate)
+        return max(cheap, self._fewest / rate)
 
     def find_longest(self, rate: float) -> float:
         """Return the length [s] that bounds a trial's time and memory."""
-        needed = max(GROWTH * FEWEST_OPERATIONS, RESPONSES * self.batch)
+        needed = max(GROWTH * self._fewest, RESPONSES * self.batch)
         budget = max(MOST_SECONDS, needed * self.operation_cost)
         return min(budget / self._cost(rate), MOST_OPERATIONS / rate)
+
+    @property
+    def _fewest(self) -> float:
+        """The fewest operations of a trial. They are fewer if each takes long to simulate."""
+        affordable = MOST_SECONDS / self.operation_cost
+        return max(min(affordable, FEWEST_OPERATIONS), FEWEST_OPERATIONS / GROWTH)
 
     def _cost(self, rate: float) -> float:
         return rate * self.operation_cost + self.second_cost
@@ -96,6 +108,8 @@ class Trial:
     @property
     def throughput(self) -> float:
         """The rate of successes [1/s]."""
+        if self.reading.span < self.step.seconds / 3:  # the successes ceased early
+            return self.reading.succeeded / self.step.seconds
         return min(self.reading.throughput, self.offered)
 
     @property
@@ -163,7 +177,8 @@ class Search:
         if written.throughput and written.busy:
             rate = min(OVERLOAD * written.throughput / written.busy, HIGHEST_RATE)
         # The run as written may have had a backlog, so its latency is not trusted far.
-        most = max(2 * self.design.find_shortest(rate), RESPONSES * self.design.batch / rate)
+        blocks = min(RESPONSES * self.design.batch, GROWTH * AMPLE_OPERATIONS) / rate
+        most = max(2 * self.design.find_shortest(rate), blocks, BURSTS * self.design.burst)
         return _round(Step(rate, min(self._plan(rate).seconds, most)))
 
     def _lengthen(self, short: Trial, has_bracket: bool) -> Step:
@@ -196,13 +211,14 @@ class Search:
         lowest = OVERLOAD * best.step.rate
         rate = min(lowest / max(best.reading.busy, 1e-3), HIGHEST_RATE)
         most = max(GROWTH * best.step.operations, RESPONSES * self.design.batch)
-        while rate >= lowest:
-            seconds = self._find_length(rate)
-            is_small = rate * seconds <= most or rate / OVERLOAD < lowest
-            if is_small and seconds <= self.design.find_longest(rate):
-                return _round(Step(rate, seconds))
-            rate = max(rate / OVERLOAD, lowest) if rate > lowest else 0.0
-        return Peak(best.sustained, True, Reading())
+        while rate > lowest:
+            if self._find_length(rate) <= min(most / rate, self.design.find_longest(rate)):
+                return self._plan(rate)
+            rate /= OVERLOAD
+        needed = FEWEST_RESPONSES / RESPONSES * self._find_length(lowest)
+        if lowest > HIGHEST_RATE or needed > self.design.find_longest(lowest):
+            return Peak(best.sustained, True, Reading())
+        return self._plan(lowest)
 
     def _plan(self, rate: float) -> Step:
         rate = min(rate, HIGHEST_RATE)
@@ -215,8 +231,7 @@ class Search:
             reading, earlier_rate = self.trials[-1].reading, self.trials[-1].step.rate
         else:
             reading, earlier_rate = self.written, self.written.throughput or rate
-        response = max(reading.response - design.find_filling_time(earlier_rate), 0.0)
-        response += design.find_filling_time(rate)
+        response = design.predict_response(reading.response, earlier_rate, rate)
         shortest = min(design.find_shortest(rate), design.find_longest(rate))
         return max(shortest, RESPONSES * response, BURSTS * design.burst)
 

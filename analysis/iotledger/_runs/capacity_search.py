@@ -119,16 +119,18 @@ class _Measurement:
 
     def _describe(self, outline: _core.Outline) -> Design:
         """Return the design, with the costs that the estimates of three trials imply."""
-        steps = (Step(1, 10), Step(2, 10), Step(1, 20))
+        # A round's trial may need earlier rounds to be as long as itself, once it outgrows them.
+        count = 10_000 if self._load.name in [load.label for load in outline.rounds] else 10
+        steps = (Step(count / 10, 10), Step(count / 5, 10), Step(count / 10, 20))
         base, faster, longer = (effort.expected_seconds(self._make_scenario(s)) for s in steps)
-        operation_cost = max((faster - base) / 10, effort.EVENT_SECONDS)
-        second_cost = max((longer - base) / 10 - operation_cost, 0.0)
-        burst = outline.mqtt.rate_burst_s if outline.mqtt else 0.0
-        is_round = any(load.label == self._load.name for load in outline.rounds)
-        if is_round and outline.ledger:
-            batch = (outline.ledger.batch_count, outline.ledger.batch_timeout_s)
-            return Design(operation_cost, second_cost, self._load.is_alone, 0.0, *batch)
-        return Design(operation_cost, second_cost, self._load.is_alone, burst)
+        return Design(
+            operation_cost=max((faster - base) / count, effort.EVENT_SECONDS),
+            second_cost=max(longer - faster, 0.0) / 10,
+            is_alone=self._load.is_alone,
+            burst=outline.mqtt.rate_burst_s if outline.mqtt else 0.0,
+            batch=outline.ledger.batch_count if self._load.fills_blocks else 0,
+            batch_timeout=outline.ledger.batch_timeout_s if self._load.fills_blocks else 0.0,
+        )
 
     def _read(self, plan: Plan) -> Reading:
         """Read a finished trial, and store the reading."""
