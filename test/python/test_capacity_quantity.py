@@ -263,8 +263,24 @@ def test_trials_run_with_a_plug_in_an_executor_and_a_fault_but_without_the_check
 
 
 @pytest.mark.long
+def test_an_exception_in_a_trial_loses_only_the_capacity():
+    async def meter(node):
+        await node.sleep("1s")
+        raise RuntimeError("a trial lasts longer than the program is meant to")
+
+    keys = {**yaml.safe_load(SERVER), "devices": {"duration": "500ms", "meter": {"program": meter}}}
+
+    with pytest.warns(il.ScenarioWarning) as caught:
+        result = il.run({**keys, "require": "capacity > 1"})
+
+    assert any("a trial lasts longer" in str(warning.message) for warning in caught)
+    assert result.answer.failed == [1] and result.answer.figures[0].label == "mean latency"
+
+
+@pytest.mark.long
 def test_trials_are_cut_into_partitions_as_the_runs_are(run, tmp_path):
     bridged = ("--set", "mqtt.bridgedBrokers=2", "--set", "network.link.rate=1Mbps")
+    bridged += ("--set", "network.topology.type=star")
 
     printed, said, code = run(SENSORS, *bridged, "--cores", "2", "--json")
 
@@ -461,6 +477,7 @@ def test_keep_keeps_the_capacities_of_another_build(run, searched, monkeypatch, 
     assert code == 0 and figures_of(printed)[0]["value"] == 50.0
 
 
+@pytest.mark.long
 def test_the_table_can_be_parquet(run, searched, tmp_path):
     from iotledger._store import parquet
 
@@ -541,6 +558,36 @@ def test_other_commands_refuse_it_before_any_run(run, executed, command, options
 
     assert code == 2 and "expected a quantity that needs no further runs, got 'capacity';" in said
     assert executed == []
+
+
+def test_serve_refuses_a_required_capacity_before_it_opens_a_port(run):
+    _, said, code = run(f"{SENSORS}require: capacity > 5", "--mqtt", "0", command="serve")
+
+    assert code == 2 and "serve measures no capacity" in said
+
+
+@pytest.mark.long
+def test_sensitivity_says_that_it_leaves_out_the_capacity(run, executed):
+    with warnings.catch_warnings():
+        warnings.simplefilter("always")
+        printed, said, code = run(SERVER, "--vary", "hosts.server.speed", command="sensitivity")
+
+    assert code == 0 and "the study leaves out the capacity" in said
+    assert "mean latency" in printed and trials(executed) == []
+
+
+def test_a_load_without_a_rate_at_one_point_is_noted_and_fails_there(run, searched, tmp_path):
+    searched(lambda request: exact(50.0))
+    (tmp_path / "times.csv").write_text("0.5\n1\n1.5\n", encoding="utf-8")
+    groups = "[{ interval: 1s }], [{ arrivals: recorded, times: times.csv }]"
+
+    printed, _, code = run(
+        f"{SENSORS}sweep: {{ traffic.publishers: [{groups}] }}", "--require", "capacity > 5"
+    )
+
+    assert code == 1 and il.Result(tmp_path / "out").answer.passed == {1: True, 2: False}
+    assert "The capacity of telemetry is missing" in flat(printed)
+    assert "use iot-ledger find" in flat(printed)
 
 
 def test_a_result_without_trials_says_what_to_do(tmp_path):

@@ -993,7 +993,7 @@ CAPACITIES = Family(
     "Each load whose capacity answer, require or best asks for, with one value per repetition.",
     [
         Definition(
-            f"<load>.{CAPACITY}[{OVER}]",
+            f"<load>.{CAPACITY}",
             "1/s",
             "the highest rate of successful operations that the point sustains, measured by "
             "further runs in which only this load changes. If the load was served at the highest "

@@ -16,6 +16,8 @@ from .._subjects.tables import Tables
 from .answer_sentences import MOST_NAMED
 from .regions import Regions
 
+MOST_LETTERS = 40  # of the words for some points
+
 
 def describe_full(figures: Sequence[Figure], tables: Tables, regions: Regions) -> list[str]:
     """Return a line for each load, with the resource or queue that was full at its capacity."""
@@ -49,11 +51,19 @@ def _describe_load(groups: Mapping[str, list[int]], regions: Regions) -> str:
     (first, points), *others = sorted(groups.items(), key=lambda group: -len(group[1]))
     if not regions.places.axes:
         return f"{first} was full"
-    parts = [f"{first} was full {regions.where(points)}"]
-    parts += [f"{name} {regions.where(points)}" for name, points in others[: MOST_NAMED - 1]]
+    parts = [f"{first} was full {_locate(points, regions)}"]
+    parts += [f"{name} {_locate(points, regions)}" for name, points in others[: MOST_NAMED - 1]]
     if more := sum(len(points) for _, points in others[MOST_NAMED - 1 :]):
         parts.append(f"see the report for {more} more {noun(more, 'points')}")
     return "; ".join(parts)
+
+
+def _locate(points: Sequence[int], regions: Regions) -> str:
+    """Return a few words for some points. The report has what was full at each."""
+    where = regions.where(points)
+    return (
+        where if len(where) <= MOST_LETTERS else f"at {len(points)} {noun(len(points), 'points')}"
+    )
 
 
 def explain_missing(text: str, tables: Tables) -> str:

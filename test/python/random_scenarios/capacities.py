@@ -57,7 +57,7 @@ def _compare(out: Path, answer: dict, count: int) -> str:
         return f"the answer lacks a capacity: {answer['warnings']}"
     for figure in figures:
         name = figure["quantity"] + ("-over" if figure["is_lower_bound"] else "")
-        (expected,) = rows[name]
+        (expected,) = rows[figure["quantity"]]
         if not all(math.isclose(expected, found) for found in (figure["value"], summary[name])):
             return f"a capacity is not the naive one: {figure}, and not {expected}"
     return ""

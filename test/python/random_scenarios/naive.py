@@ -672,7 +672,7 @@ def _per_second(name: str) -> Callable[[Rows], list[float]]:
 
 def _capacities(run: Run) -> Groups:
     for load, rows in by(where(run["capacities"], outcome=("measured", "over")), "load").items():
-        yield {"load": load, "-over": "-over" if where(rows, outcome="over") else ""}, rows
+        yield {"load": load}, rows
 
 
 def _records(run: Run) -> Groups:
@@ -1033,14 +1033,13 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
             "wifi.<cell>.throughput": _per_second("packet_bytes"),
         },
     ),
-    (_capacities, {"<load>.capacity[-over]": _column("capacity")}),
+    (_capacities, {"<load>.capacity": _column("capacity")}),
     (_records, {"<group>.<column>": list}),
 ]
 
 
 def _name(declared: str, fields: dict[str, str]) -> str:
     name = re.sub(r"\[(\.<(\w+)>)\]", lambda part: part[1] if fields.get(part[2]) else "", declared)
-    name = re.sub(r"\[(-\w+)\]", lambda ending: fields[ending[1]], name)
     return re.sub(r"<(\w+)>", lambda field: fields[field[1]], name)
 
 
