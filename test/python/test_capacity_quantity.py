@@ -280,7 +280,7 @@ def test_an_exception_in_a_trial_loses_only_the_capacity():
 @pytest.mark.long
 def test_trials_are_cut_into_partitions_as_the_runs_are(run, tmp_path):
     bridged = ("--set", "mqtt.bridgedBrokers=2", "--set", "network.link.rate=1Mbps")
-    bridged += ("--set", "network.topology.type=star")
+    bridged += ("--set", "network.topology.type=star", "--set", "network.trunk.delay=5ms")
 
     printed, said, code = run(SENSORS, *bridged, "--cores", "2", "--json")
 
