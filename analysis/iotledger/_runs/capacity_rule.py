@@ -13,12 +13,13 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, field
 
+from .._subjects.load import FULL
 from .capacity_reading import Reading
 
 # All numbers are our choice; `reproduce capacity` shows the error that they lead to.
 OVERLOAD = 1.4  # times the expected capacity, at which a trial aims
 MODERATE = (1.1, 2.0)  # times the throughput: the offered rates at which one trial suffices
-NEAR = 1.2  # times the expected capacity, if failures may make the throughput collapse
+NEAR = 1.15  # times the expected capacity, if failures may make the throughput collapse
 RESOLUTION = 1.08  # ratio of two rates between which no further trial is made
 SAME = 0.97  # ratio of two throughputs that count as equal
 LEVEL = 0.9  # ratio of two throughputs between which there is no collapse
@@ -108,9 +109,11 @@ class Trial:
     @property
     def throughput(self) -> float:
         """The rate of successes [1/s]."""
-        if self.reading.span < self.step.seconds / 3:  # the successes ceased early
-            return self.reading.succeeded / self.step.seconds
-        return min(self.reading.throughput, self.offered)
+        reading = self.reading
+        # Successes that ceased too soon to show a rate count over the whole trial.
+        if reading.span < min(FEWEST_RESPONSES * reading.response, self.step.seconds / 3):
+            return reading.succeeded / self.step.seconds
+        return min(reading.throughput, self.offered)
 
     @property
     def sustained(self) -> float:
@@ -120,13 +123,17 @@ class Trial:
     @property
     def merit(self) -> float:
         """The sustained throughput [1/s], less the error that it may have far above the capacity."""
-        is_far = self.offered > MODERATE[1] * self.sustained
-        return FAR_DISCOUNT * self.sustained if is_far else self.sustained
+        return FAR_DISCOUNT * self.sustained if self.is_far else self.sustained
+
+    @property
+    def is_far(self) -> bool:
+        """Whether it offered far more than it sustained."""
+        return self.offered > MODERATE[1] * self.sustained
 
     @property
     def is_lossless(self) -> bool:
-        """Whether all operations succeeded in the end."""
-        return self.reading.succeeded == self.reading.offered
+        """Whether nearly all operations succeeded in the end."""
+        return self.reading.succeeded >= SAME * self.reading.offered
 
 
 @dataclass(frozen=True)
@@ -182,10 +189,13 @@ class Search:
         return _round(Step(rate, min(self._plan(rate).seconds, most)))
 
     def _lengthen(self, short: Trial, has_bracket: bool) -> Step:
-        """Repeat a trial that was too short, at a lower rate if it fell far behind."""
-        is_far_behind = short.offered > MODERATE[1] * short.throughput
-        if is_far_behind and short.throughput and not has_bracket:
-            return self._plan(OVERLOAD * short.throughput)
+        """Repeat a trial that was too short, at another rate if it was far from the capacity."""
+        if not has_bracket and short.throughput:
+            excess = short.offered / short.throughput
+            if excess > MODERATE[1]:
+                return self._plan(OVERLOAD * short.throughput)
+            if excess < MODERATE[0] and isinstance(higher := self._climb(short), Step):
+                return higher
         return self._plan(short.step.rate)
 
     def _enclose(self, below: Trial | None, best: Trial, above: Trial | None) -> Step | Peak:
@@ -193,16 +203,20 @@ class Search:
         # Failures that do not depend on the load, such as link errors, show at a lower rate too.
         success = below.sustained / below.offered if below and below.sustained else 1.0
         knee = best.sustained / success
-        if best.offered > OVERLOAD * knee:
-            return self._plan(knee * (OVERLOAD if best.is_lossless else NEAR))
-        is_behind = best.offered > RESOLUTION * knee
+        if best.offered > RESOLUTION * NEAR * knee:
+            return self._plan(knee * (OVERLOAD if best.is_lossless and best.is_far else NEAR))
+        if best.offered > knee * (RESOLUTION if best.is_lossless else 1 / SAME):
+            # Unless a resource is saturated, the failures may be conflicts, and the peak higher.
+            if above is None and best.reading.busy < FULL:
+                return self._plan(NEAR * best.step.rate)
+            witness = best if best.reading.kind or above is None else above
+            return Peak(best.sustained, False, witness.reading)
         if above is None:
-            return self._plan(NEAR * best.step.rate) if is_behind else self._climb(best)
+            return self._climb(best)
         gap = above.step.rate / best.step.rate
         is_level = above.sustained >= LEVEL * best.sustained
-        if gap <= RESOLUTION or (is_level and (is_behind or gap <= OVERLOAD)):
-            witness = best if is_behind and best.reading.kind else above
-            return Peak(best.sustained, False, witness.reading)
+        if gap <= RESOLUTION or (is_level and gap <= RESOLUTION * NEAR):
+            return Peak(best.sustained, False, above.reading)
         factor = min(math.sqrt(gap), NEAR) if is_level else math.sqrt(gap)
         return self._plan(factor * best.step.rate)
 
