@@ -203,17 +203,17 @@ class Search:
         # Failures that do not depend on the load, such as link errors, show at a lower rate too.
         success = below.sustained / below.offered if below and below.sustained else 1.0
         knee = best.sustained / success
+        gap = above.step.rate / best.step.rate if above else math.inf
         if best.offered > RESOLUTION * NEAR * knee:
             return self._plan(knee * (OVERLOAD if best.is_lossless and best.is_far else NEAR))
         if best.offered > knee * (RESOLUTION if best.is_lossless else 1 / SAME):
-            # Unless a resource is saturated, the failures may be conflicts, and the peak higher.
-            if above is None and best.reading.busy < FULL:
+            # Unless a resource is saturated, the failures may have another cause than overload.
+            if gap > RESOLUTION * NEAR and best.reading.busy < FULL:
                 return self._plan(NEAR * best.step.rate)
             witness = best if best.reading.kind or above is None else above
             return Peak(best.sustained, False, witness.reading)
         if above is None:
             return self._climb(best)
-        gap = above.step.rate / best.step.rate
         is_level = above.sustained >= LEVEL * best.sustained
         if gap <= RESOLUTION or (is_level and gap <= RESOLUTION * NEAR):
             return Peak(best.sustained, False, above.reading)
