@@ -670,6 +670,11 @@ def _per_second(name: str) -> Callable[[Rows], list[float]]:
     return lambda rows: ratio(total(rows, name), float(rows[0]["time_s"]))
 
 
+def _capacities(run: Run) -> Groups:
+    for load, rows in by(where(run["capacities"], outcome=("measured", "over")), "load").items():
+        yield {"load": load}, rows
+
+
 def _records(run: Run) -> Groups:
     for group, rows in by(run["devices"], "group").items():
         names = list(rows[0])
@@ -1028,6 +1033,7 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
             "wifi.<cell>.throughput": _per_second("packet_bytes"),
         },
     ),
+    (_capacities, {"<load>.capacity": _column("capacity")}),
     (_records, {"<group>.<column>": list}),
 ]
 

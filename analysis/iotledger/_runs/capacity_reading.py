@@ -1,0 +1,168 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Reads from one run how fast a load was served, and what was full meanwhile."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from .. import _core
+from .._base.described import Cause
+from .._judging.overload import find_overload
+from .._subjects import flows
+from .._subjects import load as utilization
+from .._subjects.flows import Flow
+from .._subjects.tables import Tables
+
+# The kinds of waits.csv in which work waits by design, however light the load is.
+BATCHES = ("batch", "gateway batch", "sleep")
+
+
+@dataclass(frozen=True)
+class Reading:
+    """What a run shows of one load."""
+
+    offered: int = 0  # operations
+    succeeded: int = 0
+    throughput: float = 0.0  # [1/s], as `measure_throughput` has it
+    response: float = 0.0  # [s] from the first arrival until the first success
+    span: float = 0.0  # [s] from the first arrival until the success that gives the throughput
+    busy: float = 0.0  # the highest utilization of a resource
+    kind: str = ""  # of the resource or queue that was full, if any
+    node: str = ""
+    is_overloaded: bool = False  # whether any flow is; judged only if there are other loads
+
+
+def read(tables: Tables, load: _core.Load) -> Reading:
+    """Return what the tables of a single run show of a load."""
+    by_name = {flow.name: flow for flow in flows.of(tables)}
+    steps = [
+        _list_operations(tables, by_name[name], load) for name in load.steps if name in by_name
+    ]
+    offered = max(map(len, steps), default=0)
+    if not offered:
+        return Reading()
+    begins = pd.concat([step["begin"] for step in steps])
+    first, last = float(begins.min()), float(begins.max())
+    successes = steps[-1][steps[-1]["is_good"]]
+    if load.steps[-1] not in by_name or successes.empty:
+        return Reading(offered)
+    ends = np.sort(successes["end"].to_numpy()) - first
+    latency = sum(_find_shortest_latency(step) for step in steps)
+    throughput, span = measure_throughput(ends, latency)
+    # Until the first success, work may not have reached the bottleneck.
+    is_steady = last > first + 2 * ends[0]
+    period = (first + ends[0], last) if is_steady else (first, first + ends[-1])
+    uses = _find_uses(tables, *period)
+    kind, node = _find_full(tables, uses, *period)
+    return Reading(
+        offered,
+        len(ends),
+        throughput,
+        float(ends[0]),
+        span,
+        max((use.busy for use in uses), default=0.0),
+        kind,
+        node,
+        not load.is_alone and find_overload(tables, 1) is not None,
+    )
+
+
+def measure_throughput(ends: NDArray[np.float64], latency: float) -> tuple[float, float]:
+    """Return the highest mean rate of successes [1/s] once half are done, and when that is [s].
+
+    The mean counts from the start. That credits no work twice, as the slope of the completions does where
+    operations with several phases finish in a bunch. The highest mean leaves out a late tail, such
+    as a last block that waits for its timeout.
+
+    @param ends of the successes [s] since the first arrival, in rising order
+    @param latency the shortest one [s], before which nothing could have ended
+    """
+    earlier = np.arange(len(ends))
+    times = ends - latency
+    is_counted = (earlier >= len(ends) // 2) & (times > 0)
+    rates = np.divide(earlier, times, out=np.zeros(len(ends)), where=is_counted)
+    highest = rates.argmax()
+    return float(rates[highest]), float(ends[highest])
+
+
+def find_start(tables: Tables) -> float:
+    """Return the time [s] by which each kind of load had begun in a single run."""
+    starts = {}
+    for flow in flows.of(tables):
+        begins = flows.operations(tables, flow, 1).begins
+        if (
+            len(begins)
+            and not flow.is_preparing
+            and flows.round_of(tables, flow, 1).get("report", True)
+        ):
+            # Of flows in one table, such as rounds, the later ones wait for the first.
+            name = flow.activity.name
+            starts[name] = min(float(begins.min()), starts.get(name, np.inf))
+    return max(starts.values(), default=0.0)
+
+
+def _list_operations(tables: Tables, flow: Flow, load: _core.Load) -> pd.DataFrame:
+    """Return the `begin`, `end` and `is_good` of a load's operations in one flow.
+
+    A message counts once. It has succeeded when its last copy has arrived.
+    """
+    activity = flow.activity
+    parts = []
+    for rows in tables.all_rows(activity):
+        rows = flows.select(tables, flow, rows)
+        if load.senders:
+            rows = rows[tables.of_nodes(rows, "key", activity.whom) == load.senders]
+        columns = {
+            "sender": rows[activity.whom],
+            "begin": rows[activity.begin],
+            "end": activity.ended(rows),
+            "is_good": activity.is_good(rows),
+        }
+        parts.append(pd.DataFrame(columns))
+    operations = pd.concat(parts)
+    if not activity.subscriber:
+        return operations
+    copies = operations.groupby(["sender", "begin"], as_index=False, observed=True, sort=False)
+    return copies.agg(end=("end", "max"), is_good=("is_good", "min"))
+
+
+def _find_shortest_latency(operations: pd.DataFrame) -> float:
+    successes = operations[operations["is_good"]]
+    return float((successes["end"] - successes["begin"]).min()) if len(successes) else 0.0
+
+
+def _find_uses(tables: Tables, begin: float, end: float) -> list[utilization.Use]:
+    """Return the utilizations during a time [s], the busiest first."""
+    if tables.load.empty:
+        return []
+    run = tables.load["run"].iloc[0]
+    span = {"point": 1, "run": run, "flow": "", "begin": begin, "end": end, "idle": np.inf}
+    return utilization.uses(tables.load, pd.DataFrame([span]))[1]
+
+
+def _find_full(
+    tables: Tables, uses: list[utilization.Use], begin: float, end: float
+) -> tuple[str, str]:
+    """Return the kind and node of what was full during a time [s], if anything was.
+
+    That is a saturated resource, or else a queue that was occupied, or else a limit that refused.
+    """
+    if uses and uses[0].busy >= utilization.FULL:
+        return uses[0].kind, uses[0].node
+    waits = tables.waits[(tables.waits["time_s"] > begin) & ~tables.waits["kind"].isin(BATCHES)]
+    # By Little's law, these had at least one waiting item on average, at each of their nodes.
+    occupied = waits[waits["waited_s"] >= waits["nodes"] * (end - begin)]
+    if len(occupied):
+        longest = occupied.iloc[(occupied["waited_s"] / occupied["arrivals"]).argmax()]
+        return str(longest["kind"]), str(longest["node"])
+    events = tables.events[tables.events["time_s"] > begin]
+    refusals = events[events["cause_code"] == Cause.CONCURRENCY_LIMIT]
+    if len(refusals):
+        return "calls", str(tables.of_nodes(refusals, "gateway").iloc[0])
+    return "", ""
