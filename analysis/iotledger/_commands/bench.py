@@ -38,6 +38,7 @@ def add_parser(commands: Commands) -> None:
             "units",
             "peers",
             "growth",
+            "capacity",
             "all",
         ),
         help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a "
@@ -52,8 +53,9 @@ def add_parser(commands: Commands) -> None:
         "for 2 to 16 cores, computed from the times of the compilation units; peers: the "
         "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
         "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so "
-        "on; all (the default): every benchmark except 'commands', 'build', 'units', 'peers', "
-        "'growth' and the searches of 'explore'",
+        "on; capacity: the quantity 'capacity', compared with 'find', and the README's study; "
+        "all (the default): every benchmark except 'commands', 'build', 'units', 'peers', "
+        "'growth', 'capacity' and the searches of 'explore'",
     )
     bench.add_argument(
         "--repetitions",
@@ -94,6 +96,7 @@ def execute(options: argparse.Namespace) -> int:
         bench_answer,
         bench_bft,
         bench_build,
+        bench_capacity,
         bench_chaincode,
         bench_commands,
         bench_explore,
@@ -151,6 +154,8 @@ def execute(options: argparse.Namespace) -> int:
             bench_peers.run(options.out, options.repetitions, baseline=baseline)
         elif options.what == "growth":
             bench_growth.run(options.out, options.repetitions, options.only)
+        elif options.what == "capacity":
+            bench_capacity.run(options.out, options.repetitions)
     except BenchError as error:
         print(f"bench: {one_line(error)}", file=sys.stderr)
         return FAILED

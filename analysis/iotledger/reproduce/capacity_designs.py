@@ -106,7 +106,8 @@ def _keys_broker(generator: random.Random, load: Load) -> Keys:
         "payload": "1KB",
         "duration": _seconds(load.seconds),
         "verificationTimeout": generator.choice(["5s", "30s"]),
-        **_arrivals(load, devices),
+        "rate": round(load.rate, 4),
+        "arrivals": load.arrivals,
     }
     cost = 1 / load.capacity / (devices + 1)
     return {"mqtt": {"packetCost": _seconds(cost), "keepAlive": "0s"}, "keyVerification": keys}

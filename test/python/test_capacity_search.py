@@ -1,0 +1,238 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The search for a capacity, against formulas and long runs."""
+
+import numpy as np
+import pytest
+
+import iotledger as il
+from in_process import call
+from iotledger import _core
+from iotledger._runs import capacity_search, sweeps, variants
+from iotledger._runs.capacity_reading import Reading, measure_throughput
+from iotledger._runs.capacity_rule import MOST_OPERATIONS, Design, Search, Step, Trial
+from iotledger.reproduce import capacity, capacity_designs
+
+pytestmark = pytest.mark.usefixtures("one_fork_server")
+
+FAST = {"network.fidelity": "message"}
+BROKER = {**FAST, "mqtt": {"packetCost": "10ms", "keepAlive": "0s"}}  # 100 messages per second
+LEDGER = {
+    **FAST,
+    "fabric": {"organizations": 1, "orderers": 1, "BatchSize": {"MaxMessageCount": 10}},
+}
+
+
+def make_round(label, operation, count, **more):
+    control = {"type": "fixed-rate", "opts": {"tps": 20}}
+    return {"label": label, "operation": operation, "txNumber": count, "rateControl": control} | more
+
+
+def list_loads(keys):
+    return {load.name: load for load in il.Scenario.of(keys).core.outline.loads}
+
+
+@pytest.fixture
+def measure(tmp_path):
+    """Runs a scenario as written, and returns the capacity of one of its loads."""
+
+    def of_load(keys, load):
+        scenario = il.Scenario.of(keys)
+        plan = variants.make_plan(scenario, tmp_path / "written", [1])
+        variants.make_runs([plan], 1, None)
+        written = plan.out / plan.points[0].folder / "run1"
+        request = capacity_search.Request(scenario, load, 1, tmp_path / "trials", written)
+        return capacity_search.measure([request])[0]
+
+    return of_load
+
+
+# The loads and their trials
+
+
+def test_each_section_declares_its_loads():
+    groups = [{"name": "meters"}, {"topic": "unheard"}, {"arrivals": "bursts"}]
+    rounds = [
+        make_round("stock", "CreateAsset", 10, report=False),
+        make_round("once", "ReadAsset", 1),
+        make_round("read", "ReadAsset", 10),
+    ]
+    traffic = {"publishers": groups, "subscribers": {"topics": ["telemetry/#"]}}
+
+    loads = list_loads(
+        {**LEDGER, "traffic": traffic, "keyVerification": {}, "workload.rounds": rounds}
+    )
+
+    assert set(loads) == {"meters", "telemetry2", "telemetry3", "datasend", "read"}
+    assert [name for name, load in loads.items() if load.obstacle] == ["telemetry2"]
+    assert not any(load.is_alone for load in loads.values())
+
+
+def test_a_trial_has_its_rate_and_keeps_the_other_loads_and_the_limits():
+    groups = [{"count": 4, "arrivals": "bursts"}, {"interval": "3s", "arrivals": "poisson"}]
+    scenario = il.Scenario.of(
+        {
+            "traffic.publishers": groups,
+            "keyVerification": {"duration": "1h", "rate": 2, "queueLimit": 7},
+            "faults": [{"type": "crash", "node": "broker", "at": "1s"}],
+        }
+    )
+
+    trial = _core.make_trial(scenario.core, "telemetry1", 200, 5, start_s=2)
+
+    assert [group.interval_s for group in trial.outline.publishers] == [4 / 200, 3]
+    assert trial.outline.durations_s == {"traffic": 5, "keyVerification": 2 + 5}
+    assert (trial.get("keyVerification.rate"), trial.get("keyVerification.queueLimit")) == ("2", "7")
+    assert not trial.outline.has_faults
+
+
+@pytest.mark.parametrize("load, counts", [("read", [500, 500]), ("again", [20, 20, 500])])
+def test_earlier_rounds_grow_only_if_a_trial_walks_through_their_state(load, counts):
+    rounds = [
+        make_round("create", "CreateAsset", 20),
+        make_round("read", "ReadAsset", 20),
+        make_round("again", "first", 20),
+    ]
+    first = {"function": "ReadAsset", "arguments": ["asset0"], "readOnly": True}
+    scenario = il.Scenario.of({**LEDGER, "workload": {"rounds": rounds, "operations.first": first}})
+
+    trial = _core.make_trial(scenario.core, load, 100, 5)
+
+    assert [each.tx_number for each in trial.outline.rounds] == counts
+
+
+# Three ways in which a short trial misleads, for a server of 10 operations per second
+
+
+def test_operations_that_finish_in_a_bunch_do_not_raise_the_throughput():
+    """All 100 first phases of 90 ms are served before the second phases of 10 ms."""
+    ends = 9 + 0.01 * np.arange(1, 101)
+
+    assert measure_throughput(ends, 0.1)[0] == pytest.approx(10, rel=0.01)
+
+
+def test_a_round_trip_and_a_late_last_block_do_not_lower_the_throughput():
+    ends = 2 + 0.1 * np.arange(100)
+    ends[-5:] += 5
+
+    assert measure_throughput(ends, 2)[0] == pytest.approx(10, rel=0.01)
+
+
+def search(serve, guess):
+    """Returns the result and the trials of a search, with a function for each trial's throughput."""
+    found = Search(Design(1e-4, 0.0, True), Reading(10, 10, guess, 0.01, 10, busy=1.0))
+    while isinstance(step := found.decide(), Step):
+        count, rate = round(step.operations), serve(step.rate)
+        reading = Reading(count, round(rate * step.seconds), rate, 0.01, step.seconds, busy=0.5)
+        found.trials.append(Trial(step, reading))
+    return step, found.trials
+
+
+@pytest.mark.parametrize("guess", [0.05, 7, 10, 30, 5000])
+@pytest.mark.parametrize(
+    "serve, peak",
+    [
+        pytest.param(lambda rate: min(rate, 10), 10, id="drops"),
+        pytest.param(lambda rate: rate if rate <= 10 else 1, 10, id="collapse"),
+        pytest.param(lambda rate: min(rate, 1000 / rate**2), 10, id="decline"),
+        pytest.param(lambda rate: 0.8 * min(rate, 10), 8, id="link errors"),
+        pytest.param(lambda rate: 0.9 * rate if rate <= 10 else 1, 9, id="errors and collapse"),
+    ],
+)
+def test_the_search_finds_the_peak_from_any_guess(serve, peak, guess):
+    result, _ = search(serve, guess)
+
+    assert 0.9 * peak <= result.rate <= 1.01 * peak
+    assert not result.is_lower_bound
+
+
+def test_a_design_without_a_limit_gets_a_lower_bound_from_trials_of_bounded_size():
+    result, trials = search(lambda rate: rate, 10)
+
+    assert result.is_lower_bound and result.rate > 100_000
+    assert max(trial.step.operations for trial in trials) <= 1.01 * MOST_OPERATIONS
+
+
+def test_a_design_in_which_nothing_succeeds_has_no_capacity():
+    assert search(lambda rate: 0, 10)[0].rate == 0
+
+
+# With real trials
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("rate", [1, 150])
+def test_the_written_rate_does_not_change_the_capacity_of_key_verification(rate, tmp_path):
+    """At 150 per second, most verifications among 2,000 devices time out.
+
+    The expected rates are those of 750 operations without timeouts, over the time until the last.
+    """
+    settings = ["answer=[datasend throughput, capacity]", "duration=5s", "link.delay=10ms"]
+    options = [word for setting in settings for word in ("--set", setting)]
+    options += ["--set", f"keyVerification.rate={rate}", "--sweep", "devices=300,2000"]
+
+    _, _, code = call("run", "latency-and-capacity", *options, "--out", "out", cwd=tmp_path)
+
+    found = il.Result(tmp_path / "out").capacities
+    assert code == 0
+    assert list(found["capacity"]) == pytest.approx([53.5, 6.66], rel=0.06)
+    assert set(zip(found["kind"], found["node"])) == {("cpu", "broker")}
+
+
+@pytest.mark.long
+def test_a_message_counts_once_and_a_repeated_search_executes_nothing(measure, monkeypatch):
+    """Each of three subscribers has a link for 20 messages per second."""
+    traffic = {"duration": "30s", "publishers": {"payload": "10KB"}, "subscribers": {"count": 3}}
+    links = [{"nodes": "subscriber*", "rate": f"{20 * 8 * 10_240 * 1.04:.0f}bps"}]
+    keys = {**FAST, "traffic": traffic, "network.links": links}
+
+    found = measure(keys, "telemetry")
+    monkeypatch.setattr(sweeps, "_run_all", lambda *_: pytest.fail("a run was executed"))
+
+    assert found.rate == pytest.approx(20, rel=0.05)
+    assert found.kind == "receiving"
+    assert measure(keys, "telemetry") == found
+
+
+@pytest.mark.long
+def test_another_load_keeps_its_share_of_the_broker(measure):
+    groups = [{"name": "ours"}, {"count": 6, "interval": "100ms"}]
+
+    found = measure({**BROKER, "traffic": {"duration": "10s", "publishers": groups}}, "ours")
+
+    assert found.rate == pytest.approx(100 - 60, rel=0.1)
+
+
+@pytest.mark.long
+def test_the_answer_says_that_trials_have_no_faults():
+    faults = [{"type": "crash", "node": "broker", "at": "3s"}]
+    traffic = {"duration": "5s", "patience": "1s", "publishers": {"interval": "100ms"}}
+
+    result = il.run({**BROKER, "traffic": traffic, "faults": faults, "answer": "capacity"})
+
+    assert result.capacities["capacity"].item() == pytest.approx(100, rel=0.02)
+    assert "without the scenario's faults" in " ".join(str(result.answer).split())
+
+
+@pytest.mark.long
+def test_a_short_round_has_the_capacity_of_a_long_closed_loop(measure):
+    rounds = [make_round("create", "CreateAsset", 20), make_round("move", "TransferAsset", 20)]
+    loop = {"rateControl": {"type": "closed-loop", "opts": {"slots": 100}}, "txNumber": 1000}
+    long = il.run({**LEDGER, "workload.rounds": [each | loop for each in rounds]})
+
+    found = measure({**LEDGER, "workload.rounds": rounds}, "move")
+
+    ends = long.transactions.query("round == 'move' and code == 'VALID'")["end_s"].sort_values()
+    assert found.rate == pytest.approx(700 / (ends.iloc[800] - ends.iloc[100]), rel=0.1)
+
+
+@pytest.mark.long
+def test_designs_of_each_kind_have_their_known_capacity(tmp_path):
+    families = ("mqtt-rate-limit", "keys-queue", "authentication-udp", "fabric-disk")
+    designs = [one for one in capacity_designs.draw(11) if one.family.name in families]
+
+    found = capacity_search.measure(capacity.make_requests(designs, tmp_path, None))
+
+    known = [design.written.capacity for design in designs]
+    assert [each.rate for each in found] == pytest.approx(known, rel=0.1)
