@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Mapping, Sequence
 
+from .._base.heading import Heading
 from .._base.text import noun
 from .._evaluation import evaluator
 from .._evaluation.answer_figures import Figure
@@ -28,6 +29,8 @@ def describe_full(figures: Sequence[Figure], tables: Tables, regions: Regions) -
     for load, figure in by_load.items():
         front = f"of {load}: " if figure.label != figure.measure else ""
         lines.append(front + _describe_load(_group_points(figure, tables), regions))
+    if lines and any(Heading.of(tables.scenario(point)).has_faults for point in tables.runs):
+        lines.append("it was measured without the scenario's faults")
     return lines
 
 
