@@ -75,6 +75,7 @@ BindOutline(py::module_& module)
         .def_readonly("steps", &ScenarioLoad::steps)
         .def_readonly("senders", &ScenarioLoad::senders)
         .def_readonly("fills_blocks", &ScenarioLoad::fillsBlocks)
+        .def_readonly("can_wait", &ScenarioLoad::canWait)
         .def_readonly("is_alone", &ScenarioLoad::isAlone);
     py::class_<LedgerOutline>(module, "LedgerOutline", "The settings that set a ledger's pace.")
         .def_readonly("version", &LedgerOutline::version)

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Draws the README's figure from the results of its study.
 
-After a change of those results, run the README's two commands with latency-and-capacity, and then:
+After a change of those results, run latency-and-capacity, and then:
 
     PYTHONPATH=analysis /usr/bin/python3 doc/scripts/readme-plot.py results
 """
@@ -31,37 +31,29 @@ def format_panel(panel: Axes, rows: pd.DataFrame) -> None:
     panel.grid(color="0.9")
 
 
-def draw_latency(panel: Axes, study: il.Result) -> None:
-    """Plots a curve for each delay."""
-    rows = study.summary.query("quantity == 'pubcheck.latency'")
+def draw_curves(panel: Axes, study: il.Result, quantity: str, factor: float = 1) -> None:
+    """Plots a curve for each delay. @param factor converts the quantity's unit"""
+    rows = study.summary[study.summary["quantity"] == quantity]
     for style, (delay, curve) in zip("os^", rows.groupby("network.link.delay_s"), strict=True):
         label = f"{delay * 1e3:g} ms"
-        panel.semilogx(curve[DEVICES], curve["mean"] * 1e3, marker=style, label=label)
-    panel.set(title="One key verification per second", ylabel="mean latency [ms]")
-    panel.legend(title="link delay", ncols=3, loc="upper left")
-    format_panel(panel, rows)
-
-
-def draw_throughput(panel: Axes, study: il.Result) -> None:
-    """Plots one curve, with the value at each point."""
-    rows = study.summary.query("quantity == 'datasend.throughput'")
-    panel.semilogx(rows[DEVICES], rows["mean"], "C1s-")
-    for devices, rate in zip(rows[DEVICES], rows["mean"]):
-        panel.annotate(f"{rate:.3g}", (devices, rate), xytext=(-3, 8), textcoords="offset points")
-    panel.set(title="Highest throughput (link delay 10 ms)", ylabel="messages per second")
+        panel.semilogx(curve[DEVICES], curve["mean"] * factor, marker=style, label=label)
     format_panel(panel, rows)
 
 
 def draw(results: Path) -> Figure:
-    """Returns a figure with the latency at a light load, and the throughput under overload."""
+    """Returns a figure with the latency at a light load, and the capacity."""
     figure = Figure(figsize=(10, 3.3), layout="tight")
-    latency, throughput = figure.subplots(1, 2)
-    draw_latency(latency, il.Result(results / "latency-and-capacity"))
-    draw_throughput(throughput, il.Result(results / "capacity"))
+    latency, capacity = figure.subplots(1, 2)
+    study = il.Result(results / "latency-and-capacity")
+    draw_curves(latency, study, "pubcheck.latency", 1e3)
+    latency.set(title="One key verification per second", ylabel="mean latency [ms]")
+    latency.legend(title="link delay", ncols=3, loc="upper left")
+    draw_curves(capacity, study, "datasend.capacity")
+    capacity.set(title="Capacity", ylabel="verified messages per second")
     return figure
 
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Draw the README's figure.")
-    parser.add_argument("results", type=Path, help="the folder that contains both results")
+    parser.add_argument("results", type=Path, help="the folder that contains the results")
     draw(parser.parse_args().results).savefig(PICTURE, dpi=200, metadata={"Software": None})

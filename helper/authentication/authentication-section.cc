@@ -200,10 +200,12 @@ DescribeAuthenticationLoad(const NodeGroup& devices)
     ScenarioLoad load{"authentication", "authentication"};
     load.obstacle = FindArrivalObstacle(devices.fields.at("arrivals"));
     load.steps = {"authentication"};
+    load.canWait = false;
     load.setTrial = [count = devices.count](ScenarioValue& resolved, const LoadTrial& trial) {
         auto& section = resolved.Put("authentication", GetField(resolved, "authentication"));
         section.Erase("startSpread");
         SetTrialArrivals(section, count, trial);
+        section.Put("duration", WriteSeconds(trial.duration));
     };
     return load;
 }

@@ -26,7 +26,12 @@ LEDGER = {
 
 def make_round(label, operation, count, **more):
     control = {"type": "fixed-rate", "opts": {"tps": 20}}
-    return {"label": label, "operation": operation, "txNumber": count, "rateControl": control} | more
+    return {
+        "label": label,
+        "operation": operation,
+        "txNumber": count,
+        "rateControl": control,
+    } | more
 
 
 def list_loads(keys):
@@ -83,7 +88,10 @@ def test_a_trial_has_its_rate_and_keeps_the_other_loads_and_the_limits():
 
     assert [group.interval_s for group in trial.outline.publishers] == [4 / 200, 3]
     assert trial.outline.durations_s == {"traffic": 5, "keyVerification": 2 + 5}
-    assert (trial.get("keyVerification.rate"), trial.get("keyVerification.queueLimit")) == ("2", "7")
+    assert (trial.get("keyVerification.rate"), trial.get("keyVerification.queueLimit")) == (
+        "2",
+        "7",
+    )
     assert not trial.outline.has_faults
 
 
@@ -99,7 +107,7 @@ def test_earlier_rounds_grow_only_if_a_trial_walks_through_their_state(load, cou
 
     trial = _core.make_trial(scenario.core, load, 100, 5)
 
-    assert [each.tx_number for each in trial.outline.rounds] == counts
+    assert [load.tx_number for load in trial.outline.rounds] == counts
 
 
 # Three ways in which a short trial misleads, for a server of 10 operations per second
@@ -120,7 +128,7 @@ def test_a_round_trip_and_a_late_last_block_do_not_lower_the_throughput():
 
 
 def search(serve, guess):
-    """Returns the result and the trials of a search, with a function for each trial's throughput."""
+    """Returns the result and the trials of a search. A function gives each throughput."""
     found = Search(Design(1e-4, 0.0, True), Reading(10, 10, guess, 0.01, 10, busy=1.0))
     while isinstance(step := found.decide(), Step):
         count, rate = round(step.operations), serve(step.rate)
@@ -162,15 +170,14 @@ def test_a_design_in_which_nothing_succeeds_has_no_capacity():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("rate", [1, 150])
-def test_the_written_rate_does_not_change_the_capacity_of_key_verification(rate, tmp_path):
-    """At 150 per second, most verifications among 2,000 devices time out.
+def test_the_written_rate_does_not_change_the_capacity_of_key_verification(tmp_path):
+    """At 150 per second, most verifications among 2,000 devices time out. The README has 1.
 
     The expected rates are those of 750 operations without timeouts, over the time until the last.
     """
     settings = ["answer=[datasend throughput, capacity]", "duration=5s", "link.delay=10ms"]
     options = [word for setting in settings for word in ("--set", setting)]
-    options += ["--set", f"keyVerification.rate={rate}", "--sweep", "devices=300,2000"]
+    options += ["--set", "keyVerification.rate=150", "--sweep", "devices=300,2000"]
 
     _, _, code = call("run", "latency-and-capacity", *options, "--out", "out", cwd=tmp_path)
 
@@ -205,6 +212,26 @@ def test_another_load_keeps_its_share_of_the_broker(measure):
 
 
 @pytest.mark.long
+def test_authentications_share_a_broker_with_telemetry_that_starts_later(measure):
+    """The broker reads both messages of an authentication."""
+    steps = [
+        {"from": "tag", "to": "server", "size": "32B"},
+        {"from": "server", "to": "tag", "size": "32B"},
+    ]
+    section = {"parties": {"tag": 5, "server": 1}, "schemes": {"ours": steps}, "transport": "mqtt"}
+    traffic = {
+        "startTime": "3s",
+        "duration": "20s",
+        "publishers": {"count": 4, "interval": "100ms"},
+        "subscribers": {"topics": ["telemetry/#"]},
+    }
+
+    found = measure({**BROKER, "authentication": section, "traffic": traffic}, "authentication")
+
+    assert found.rate == pytest.approx((100 - 40) / 2, rel=0.1)
+
+
+@pytest.mark.long
 def test_the_answer_says_that_trials_have_no_faults():
     faults = [{"type": "crash", "node": "broker", "at": "3s"}]
     traffic = {"duration": "5s", "patience": "1s", "publishers": {"interval": "100ms"}}
@@ -219,7 +246,7 @@ def test_the_answer_says_that_trials_have_no_faults():
 def test_a_short_round_has_the_capacity_of_a_long_closed_loop(measure):
     rounds = [make_round("create", "CreateAsset", 20), make_round("move", "TransferAsset", 20)]
     loop = {"rateControl": {"type": "closed-loop", "opts": {"slots": 100}}, "txNumber": 1000}
-    long = il.run({**LEDGER, "workload.rounds": [each | loop for each in rounds]})
+    long = il.run({**LEDGER, "workload.rounds": [written | loop for written in rounds]})
 
     found = measure({**LEDGER, "workload.rounds": rounds}, "move")
 
@@ -235,4 +262,4 @@ def test_designs_of_each_kind_have_their_known_capacity(tmp_path):
     found = capacity_search.measure(capacity.make_requests(designs, tmp_path, None))
 
     known = [design.written.capacity for design in designs]
-    assert [each.rate for each in found] == pytest.approx(known, rel=0.1)
+    assert [measured.rate for measured in found] == pytest.approx(known, rel=0.1)

@@ -42,16 +42,18 @@ def type_command(command, folder):
     return done.stdout.partition("results: ")[0]
 
 
-def shown_latencies():
-    """The numbers in the study's table, with a row for each delay."""
+def shown_rows():
+    """The numbers in the study's two tables, each of which has a row for each delay."""
     rows = re.findall(r"(?m)^\d+ms +(.+)$", blocks("text")[0])
     return [[float(cell) for cell in row.split()] for row in rows]
 
 
-def shown_limits():
-    """The highest throughputs that the text gives, by the number of devices."""
-    pairs = re.findall(r"limits?\s([\d,]+) devices to (\d+(?:\.\d+)?)", README)
-    return {int(devices.replace(",", "")): float(rate) for devices, rate in pairs}
+def shown_latencies():
+    return shown_rows()[:3]
+
+
+def shown_capacities():
+    return shown_rows()[3:]
 
 
 def rounded(values):
@@ -60,10 +62,9 @@ def rounded(values):
 
 @pytest.fixture(scope="module")
 def study(tmp_path_factory):
-    """The outputs of the commands for latency and throughput, and the folder of their results."""
+    """The output of the first command, and the folder of its results."""
     folder = tmp_path_factory.mktemp("readme")
-    commands = f"./iot-ledger run {STUDY}", blocks("console")[1].removeprefix("$ ")
-    return [type_command(command, folder) for command in commands], folder / "results"
+    return type_command(f"./iot-ledger run {STUDY}", folder), folder / "results"
 
 
 def test_the_readme_begins_with_the_two_commands():
@@ -86,7 +87,7 @@ def test_the_shown_figures_follow_from_the_delays_and_the_costs():
 
     for delay, row in zip((1, 10, 50), shown_latencies(), strict=True):
         assert 4 * delay <= row[0] < 4 * delay + 0.5  # request and answer cross two links each
-    limits = shown_limits()
+    limits = dict(zip(DEVICES, shown_capacities()[1], strict=True))
     # Little's law: each device has one verification in progress, which a decryption can delay.
     assert 4 * 0.01 < 3 / limits[3] < 4 * 0.01 + 2 * decrypt
     assert 0.9 / decrypt < limits[100] < 1 / decrypt  # all devices try to decrypt all data
@@ -95,30 +96,36 @@ def test_the_shown_figures_follow_from_the_delays_and_the_costs():
 
 @pytest.mark.long
 def test_the_study_prints_exactly_what_is_shown_and_needs_no_note(study):
-    (latency, throughput), _ = study
+    output, _ = study
 
-    assert latency == blocks("text")[0]
-    assert "note:" not in latency + throughput
-    for devices, limit in shown_limits().items():
-        assert float(re.search(rf"(?m)^{devices} +(\S+) of .* overloaded$", throughput)[1]) == limit
+    assert output == blocks("text")[0]
+    assert "note:" not in output
 
 
 @pytest.mark.long
 def test_the_table_and_the_figure_agree_with_the_recorded_operations(study):
     _, results = study
-    idle, loaded = (il.Result(results / name).operations for name in (STUDY, "capacity"))
-    latencies = idle.query("operation == 'pubcheck'").groupby("point")["latency_s"].mean()
-    points = loaded.groupby("point")
-    messages = loaded.query("operation == 'datasend'").groupby("point").size()
-    throughputs = rounded(messages / (points["end_s"].max() - points["start_s"].min()))
+    operations = il.Result(results / STUDY).operations
+    latencies = operations.query("operation == 'pubcheck'").groupby("point")["latency_s"].mean()
 
-    latency, throughput = load("readme-plot").draw(results).axes
+    latency, capacity = load("readme-plot").draw(results).axes
 
-    assert {*idle["outcome"], *loaded["outcome"]} == {"ok"}
+    assert set(operations["outcome"]) == {"ok"}
     assert rounded(latencies * 1e3) == sum(shown_latencies(), [])
-    assert shown_limits().items() <= set(zip(DEVICES, throughputs, strict=True))
     assert [rounded(line.get_ydata()) for line in latency.lines] == shown_latencies()
-    assert [rounded(line.get_ydata()) for line in throughput.lines] == [throughputs]
+    assert [rounded(line.get_ydata()) for line in capacity.lines] == shown_capacities()
+
+
+@pytest.mark.long
+def test_a_long_backlog_drains_at_the_shown_capacity():
+    """At 50 ms, neither the round trips nor the CPU alone explain the capacity of 30 devices."""
+    load = {"keyVerification.devices": 30, "keyVerification.rate": 110, "link.delay": "50ms"}
+
+    rows = il.run(il.Scenario.load(STUDY, {**load, "answer": "throughput"})).operations
+
+    sent = len(rows.query("operation == 'datasend' and outcome == 'ok'"))
+    seconds = rows["end_s"].max() - rows["start_s"].min()
+    assert sent / seconds == pytest.approx(shown_capacities()[2][1], rel=0.05)
 
 
 @pytest.mark.long
@@ -133,7 +140,7 @@ def test_a_ten_times_longer_run_gives_the_same_latencies():
 
 @pytest.mark.long
 def test_the_excerpt_on_batching_omits_no_caveat(tmp_path):
-    command, excerpt = blocks("console")[2].removeprefix("$ ").split("\n", 1)
+    command, excerpt = blocks("console")[1].removeprefix("$ ").split("\n", 1)
 
     output = type_command(command, tmp_path)
 

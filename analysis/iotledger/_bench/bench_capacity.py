@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench capacity`: what the quantity `capacity` costs, against `find` and in the README's study."""
+"""`bench capacity`: what a capacity costs, against `find` and in the README's study."""
 
 from __future__ import annotations
 
@@ -42,7 +42,9 @@ def run(out: Path, repetitions: int) -> None:
     out.mkdir(parents=True, exist_ok=True)
     rows = in_turn(capacity_designs.draw(SEED), _measure_design)
     studies = [_time("run", STUDY, "--jobs", "2") for _ in range(repetitions)]
-    wall, cpu = (statistics.median(each[part] for each in studies) for part in ("wall_s", "cpu_s"))
+    wall, cpu = (
+        statistics.median(study[part] for study in studies) for part in ("wall_s", "cpu_s")
+    )
     cells = [
         [row["design"], *(f"{row[part]:.1f}" for part in ("run_s", "trials_s", "find_s"))]
         for row in rows

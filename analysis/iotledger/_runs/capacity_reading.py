@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Sequence
 
 import numpy as np
 import pandas as pd
@@ -76,7 +77,7 @@ def read(tables: Tables, load: _core.Load) -> Reading:
 def measure_throughput(ends: NDArray[np.float64], latency: float) -> tuple[float, float]:
     """Return the highest mean rate of successes [1/s] once half are done, and when that is [s].
 
-    The mean counts from the start. That credits no work twice, as the slope of the completions does where
+    The mean counts from the first arrival, because the slope of the completions is too high where
     operations with several phases finish in a bunch. The highest mean leaves out a late tail, such
     as a last block that waits for its timeout.
 
@@ -91,20 +92,17 @@ def measure_throughput(ends: NDArray[np.float64], latency: float) -> tuple[float
     return float(rates[highest]), float(ends[highest])
 
 
-def find_start(tables: Tables) -> float:
-    """Return the time [s] by which each kind of load had begun in a single run."""
-    starts = {}
-    for flow in flows.of(tables):
-        begins = flows.operations(tables, flow, 1).begins
-        if (
-            len(begins)
-            and not flow.is_preparing
-            and flows.round_of(tables, flow, 1).get("report", True)
-        ):
-            # Of flows in one table, such as rounds, the later ones wait for the first.
-            name = flow.activity.name
-            starts[name] = min(float(begins.min()), starts.get(name, np.inf))
-    return max(starts.values(), default=0.0)
+def find_start(tables: Tables, load: _core.Load, others: Sequence[_core.Load]) -> float:
+    """Return the time [s] by which a load and those beside it had begun in a single run."""
+    # Of the loads of one section, such as rounds, the first runs beside another section's.
+    by_section = {other.section: other for other in reversed(others)} | {load.section: load}
+    names = {first.steps[0] for first in by_section.values() if first.steps}
+    starts = [
+        flows.operations(tables, flow, 1).begins.min()
+        for flow in flows.of(tables)
+        if flow.name in names
+    ]
+    return float(max(starts, default=0.0))
 
 
 def _list_operations(tables: Tables, flow: Flow, load: _core.Load) -> pd.DataFrame:

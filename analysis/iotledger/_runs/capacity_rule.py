@@ -31,7 +31,6 @@ HIGHEST_RATE = 1e6  # [1/s] of one sender, whose interval is at least 1 µs
 
 RESPONSES = 10  # times the time until the first success: the planned length of a trial
 FEWEST_RESPONSES = 6  # the same, below which a trial only guides the next one
-BURSTS = 30  # times the burst of a rate limit, which lets so much more pass once
 FEWEST_OPERATIONS, AMPLE_OPERATIONS, MOST_OPERATIONS = 100, 2000, 300_000
 CHEAP_SECONDS, MOST_SECONDS = 0.4, 20.0  # estimated CPU time of a trial's load
 GROWTH = 4  # times the operations of the last trial, at most, while the rate climbs
@@ -57,7 +56,7 @@ class Design:
     operation_cost: float  # estimated CPU time [s] of one operation
     second_cost: float  # that of the other loads for one simulated second
     is_alone: bool  # whether there are no other loads
-    burst: float = 0.0  # [s] of its rate that a rate limit lets pass at once
+    least_seconds: float = 0.0  # that a trial lasts, whatever its rate
     batch: int = 0  # operations that fill a block
     batch_timeout: float = 0.0  # [s]
 
@@ -65,9 +64,7 @@ class Design:
         """Return the time until the first success [s] at a rate, from that at an earlier rate."""
         if not self.batch:
             return response
-        before, after = (
-            min(self.batch / each, self.batch_timeout) for each in (earlier_rate, rate)
-        )
+        before, after = (min(self.batch / tps, self.batch_timeout) for tps in (earlier_rate, rate))
         filling = min(response, before)  # a block that is cut by its size in bytes fills sooner
         return response - filling + filling * after / before
 
@@ -122,7 +119,7 @@ class Trial:
 
     @property
     def merit(self) -> float:
-        """The sustained throughput [1/s], less the error that it may have far above the capacity."""
+        """The sustained throughput [1/s], less its possible error far above the capacity."""
         return FAR_DISCOUNT * self.sustained if self.is_far else self.sustained
 
     @property
@@ -185,7 +182,7 @@ class Search:
             rate = min(OVERLOAD * written.throughput / written.busy, HIGHEST_RATE)
         # The run as written may have had a backlog, so its latency is not trusted far.
         blocks = min(RESPONSES * self.design.batch, GROWTH * AMPLE_OPERATIONS) / rate
-        most = max(2 * self.design.find_shortest(rate), blocks, BURSTS * self.design.burst)
+        most = max(2 * self.design.find_shortest(rate), blocks, self.design.least_seconds)
         return _round(Step(rate, min(self._plan(rate).seconds, most)))
 
     def _lengthen(self, short: Trial, has_bracket: bool) -> Step:
@@ -247,15 +244,15 @@ class Search:
             reading, earlier_rate = self.written, self.written.throughput or rate
         response = design.predict_response(reading.response, earlier_rate, rate)
         shortest = min(design.find_shortest(rate), design.find_longest(rate))
-        return max(shortest, RESPONSES * response, BURSTS * design.burst)
+        return max(shortest, RESPONSES * response, design.least_seconds)
 
     def _is_long(self, trial: Trial) -> bool:
         """Return whether a trial was long enough to count, or as long as one may be."""
         step, reading = trial.step, trial.reading
         if step.seconds >= SAME * self.design.find_longest(step.rate):
             return True
-        has_bursts = step.seconds >= SAME * BURSTS * self.design.burst
-        return has_bursts and max(step.seconds, reading.span) >= FEWEST_RESPONSES * reading.response
+        is_settled = step.seconds >= SAME * self.design.least_seconds
+        return is_settled and max(step.seconds, reading.span) >= FEWEST_RESPONSES * reading.response
 
 
 def _is_saturated(trial: Trial) -> bool:

@@ -28,6 +28,9 @@ from .fork_server import SERVERS
 from .plan import Plan
 from .scenario import Scenario
 
+# Our choice of a trial's least length: times the burst that a rate limit lets pass once, and times
+# the wait for the other loads, if a load cannot start with them.
+BURSTS, STARTS = 30, 5
 LARGEST_KEPT_RUN = 1_000_000  # [B]; of a larger one, only the scenario and the reading stay
 
 
@@ -68,7 +71,7 @@ def measure(
     options = {name: value for name, value in (options or {}).items() if name != "traces"}
     measurements = [_Measurement(request, options) for request in requests]
     with SERVERS.kept(), executors.opened(executor, jobs) as (executor, jobs):
-        while plans := [plan for each in measurements if (plan := each.advance())]:
+        while plans := [plan for measurement in measurements if (plan := measurement.advance())]:
             plans.sort(key=lambda plan: -sum(plan.costs.values()))
             variants.make_runs(plans, jobs, progress, executor)
     return [measurement.get_capacity() for measurement in measurements]
@@ -83,7 +86,9 @@ class _Measurement:
         outline = request.scenario.core.outline
         self._load = next(load for load in outline.loads if load.name == request.load)
         written = Tables(request.written)
-        self._start = 0.0 if self._load.is_alone else capacity_reading.find_start(written)
+        self._start = 0.0
+        if not self._load.is_alone:
+            self._start = capacity_reading.find_start(written, self._load, outline.loads)
         self._search = Search(self._describe(outline), capacity_reading.read(written, self._load))
         self._next = self._search.decide()
         self._running: Plan | None = None
@@ -123,11 +128,12 @@ class _Measurement:
         count = 10_000 if self._load.name in [load.label for load in outline.rounds] else 10
         steps = (Step(count / 10, 10), Step(count / 5, 10), Step(count / 10, 20))
         base, faster, longer = (effort.expected_seconds(self._make_scenario(s)) for s in steps)
+        burst = outline.mqtt.rate_burst_s if outline.mqtt else 0.0
         return Design(
             operation_cost=max((faster - base) / count, effort.EVENT_SECONDS),
             second_cost=max(longer - faster, 0.0) / 10,
             is_alone=self._load.is_alone,
-            burst=outline.mqtt.rate_burst_s if outline.mqtt else 0.0,
+            least_seconds=max(BURSTS * burst, 0.0 if self._load.can_wait else STARTS * self._start),
             batch=outline.ledger.batch_count if self._load.fills_blocks else 0,
             batch_timeout=outline.ledger.batch_timeout_s if self._load.fills_blocks else 0.0,
         )

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The scenarios of `reproduce capacity`, whose written rate may be far from their known capacity."""
+"""The designs of `reproduce capacity`, whose written rate may be far from their capacity."""
 
 from __future__ import annotations
 
@@ -11,14 +11,14 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from . import known_capacities
-from .known_capacities import SYNCS_OF_BLOCK, Family, Keys, Load
+from .known_capacities import HEADERS, SYNCS_OF_BLOCK, Family, Keys, Load
 
 WRITTEN_LOADS = (0.03, 10.0)  # the range of the written rate, as multiples of the capacity
 WRITTEN_OPERATIONS = 1500  # at most, so that the run as written is short
 # Those of `reproduce overload` that have a rate to raise, and steady arrivals.
 SHARED_FAMILIES = (
     *("mqtt-broker", "mqtt-link", "mqtt-window", "mqtt-rate-limit"),
-    *("keys-queue", "keys-link", "fabric-disk", "fabric-calls"),
+    *("keys-queue", "fabric-disk", "fabric-calls"),
 )
 
 
@@ -97,18 +97,33 @@ def _shared_broker(generator: random.Random, load: Load) -> Keys:
     }
 
 
-def _keys_broker(generator: random.Random, load: Load) -> Keys:
-    """The broker needs a given time for a question, for each answer, and for the data."""
-    devices = generator.randint(15, 60)
-    keys = {
+def _verification(generator: random.Random, load: Load, devices: int, payload: str) -> Keys:
+    return {
         "registration": "provisioned",
         "devices": devices,
-        "payload": "1KB",
+        "payload": payload,
         "duration": _seconds(load.seconds),
         "verificationTimeout": generator.choice(["5s", "30s"]),
         "rate": round(load.rate, 4),
         "arrivals": load.arrivals,
     }
+
+
+def _keys_link(generator: random.Random, load: Load) -> Keys:
+    """Each device receives all data over a slow link. Verifications may time out behind it.
+
+    Each device has one verification in progress, so a few devices could not keep the link busy.
+    """
+    payload = generator.randint(16_000, 32_000)
+    keys = _verification(generator, load, generator.randint(15, 30), f"{payload}B")
+    rate = 8 * payload * HEADERS * load.capacity
+    return {"network.link.rate": f"{rate:.0f}bps", "keyVerification": keys}
+
+
+def _keys_broker(generator: random.Random, load: Load) -> Keys:
+    """The broker needs a given time for a question, for each answer, and for the data."""
+    devices = generator.randint(15, 60)
+    keys = _verification(generator, load, devices, "1KB")
     cost = 1 / load.capacity / (devices + 1)
     return {"mqtt": {"packetCost": _seconds(cost), "keepAlive": "0s"}, "keyVerification": keys}
 
@@ -157,6 +172,7 @@ FAMILIES = (
     *(family for family in known_capacities.FAMILIES if family.name in SHARED_FAMILIES),
     Family("mqtt-publisher-windows", _publisher_windows, (), (100.0, 1000.0)),
     Family("mqtt-shared-broker", _shared_broker, (), (20.0, 500.0)),
+    Family("keys-link", _keys_link, (), (4.0, 12.0)),
     Family("keys-broker", _keys_broker, (), (2.0, 20.0)),
     Family("authentication-udp", partial(_authentication, "udp"), (), (30.0, 1000.0)),
     Family("authentication-tcp", partial(_authentication, "tcp"), (), (30.0, 300.0)),
