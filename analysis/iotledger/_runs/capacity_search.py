@@ -129,13 +129,14 @@ class _Measurement:
         steps = (Step(count / 10, 10), Step(count / 5, 10), Step(count / 10, 20))
         base, faster, longer = (effort.expected_seconds(self._make_scenario(s)) for s in steps)
         burst = outline.mqtt.rate_burst_s if outline.mqtt else 0.0
+        ledger = outline.ledger if self._load.fills_blocks else None
         return Design(
             operation_cost=max((faster - base) / count, effort.EVENT_SECONDS),
             second_cost=max(longer - faster, 0.0) / 10,
             is_alone=self._load.is_alone,
             least_seconds=max(BURSTS * burst, 0.0 if self._load.can_wait else STARTS * self._start),
-            batch=outline.ledger.batch_count if self._load.fills_blocks else 0,
-            batch_timeout=outline.ledger.batch_timeout_s if self._load.fills_blocks else 0.0,
+            batch=ledger.batch_count if ledger else 0,
+            batch_timeout=ledger.batch_timeout_s if ledger else 0.0,
         )
 
     def _read(self, plan: Plan) -> Reading:
