@@ -199,6 +199,7 @@ DescribeAuthenticationLoad(const NodeGroup& devices)
 {
     ScenarioLoad load{"authentication", "authentication"};
     load.obstacle = FindArrivalObstacle(devices.fields.at("arrivals"));
+    load.table = "authentications";
     load.steps = {"authentication"};
     load.canWait = false;
     load.setTrial = [count = devices.count](ScenarioValue& resolved, const LoadTrial& trial) {

@@ -126,6 +126,7 @@ DescribeKeyLoad(const ScenarioPoint& point, const KeySettings& settings)
     const std::string send = point.GetText(KEYS + "protocol") == "sscp" ? "topic-send" : "datasend";
     ScenarioLoad load{send, "keyVerification"};
     load.obstacle = FindArrivalObstacle(point.GetText(KEYS + "arrivals"));
+    load.table = "operations";
     load.steps = {"pubcheck", send};
     const auto paired = settings.ListPairedSenders().size();
     const uint64_t senders = paired ? paired : point.GetCount(KEYS + "devices");

@@ -33,7 +33,8 @@ struct ScenarioLoad
     std::string name; //!< what `capacity of NAME` calls it
     std::string section;
     std::string obstacle{}; //!< why its rate cannot be raised; empty if it can
-    /// The flows of the results that each operation passes through, in their order.
+    std::string table{};    //!< of the results, with a row for each of its operations
+    /// The flows of that table that each operation passes through, in their order.
     std::vector<std::string> steps{};
     /// The key of its senders in nodes.csv, if other loads have the same flow; otherwise empty.
     std::string senders{};

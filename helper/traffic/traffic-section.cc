@@ -215,6 +215,7 @@ DeclareTrafficLoads(ScenarioPoint& point)
     {
         const auto& group = traffic.publishers[place];
         ScenarioLoad load{"telemetry", "traffic", FindArrivalObstacle(group.fields.at("arrivals"))};
+        load.table = "telemetry";
         load.steps = {"telemetry"};
         if (traffic.publishers.size() > 1)
         {

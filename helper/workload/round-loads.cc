@@ -110,6 +110,7 @@ ListRoundLoads(const ScenarioFields& scenario, const WorkloadSettings& settings)
             continue;
         }
         ScenarioLoad load{round.label, "workload"};
+        load.table = "transactions";
         load.steps = {round.label};
         load.fillsBlocks = accesses[place].isOrdered;
         if (controller == "replay-rate")

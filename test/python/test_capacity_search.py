@@ -212,6 +212,13 @@ def test_another_load_keeps_its_share_of_the_broker(measure):
 
 
 @pytest.mark.long
+def test_a_run_as_written_needs_no_message(measure):
+    traffic = {"duration": "1s", "publishers": [{"interval": "1000h"}, {"interval": "1000h"}]}
+
+    assert measure({**BROKER, "traffic": traffic}, "telemetry2").rate == pytest.approx(100, rel=0.1)
+
+
+@pytest.mark.long
 def test_authentications_share_a_broker_with_telemetry_that_starts_later(measure):
     """The broker reads both messages of an authentication."""
     steps = [

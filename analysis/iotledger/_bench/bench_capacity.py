@@ -51,9 +51,13 @@ def run(out: Path, repetitions: int) -> None:
     ]
     cells.append([STUDY, f"{cpu:.1f}", "", ""])
     head = ("scenario", "run with capacity, CPU [s]", "of which trials", "find, CPU [s]")
-    ratio = statistics.median(row["run_s"] / row["find_s"] for row in rows)
+    trials, whole = (
+        statistics.median(row[part] / row["find_s"] for row in rows)
+        for part in ("trials_s", "run_s")
+    )
     goals = [
-        Goal("median CPU time of run with capacity, relative to find, at most", ratio, 1 / 3),
+        Goal("median CPU time of the trials, relative to find, at most", trials, 1 / 3),
+        Goal("the same with the run as written and its report, at most", whole, 1 / 3),
         Goal(f"{STUDY} with both tables on two cores [s], at most", wall, 45),
     ]
     publish(out / "capacity", [*rows, *studies], rows, head, cells, goals, METHOD)

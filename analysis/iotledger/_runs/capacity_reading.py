@@ -15,9 +15,7 @@ from numpy.typing import NDArray
 from .. import _core
 from .._base.described import Cause
 from .._judging.overload import find_overload
-from .._subjects import flows
 from .._subjects import load as utilization
-from .._subjects.flows import Flow
 from .._subjects.tables import Tables
 
 # The kinds of waits.csv in which work waits by design, however light the load is.
@@ -41,17 +39,14 @@ class Reading:
 
 def read(tables: Tables, load: _core.Load) -> Reading:
     """Return what the tables of a single run show of a load."""
-    by_name = {flow.name: flow for flow in flows.of(tables)}
-    steps = [
-        _list_operations(tables, by_name[name], load) for name in load.steps if name in by_name
-    ]
-    offered = max(map(len, steps), default=0)
+    steps = [_list_operations(tables, load, step) for step in load.steps]
+    offered = max(map(len, steps))
     if not offered:
         return Reading()
     begins = pd.concat([step["begin"] for step in steps])
     first, last = float(begins.min()), float(begins.max())
     successes = steps[-1][steps[-1]["is_good"]]
-    if load.steps[-1] not in by_name or successes.empty:
+    if successes.empty:
         return Reading(offered)
     ends = np.sort(successes["end"].to_numpy()) - first
     latency = sum(_find_shortest_latency(step) for step in steps)
@@ -96,24 +91,21 @@ def find_start(tables: Tables, load: _core.Load, others: Sequence[_core.Load]) -
     """Return the time [s] by which a load and those beside it had begun in a single run."""
     # Of the loads of one section, such as rounds, the first runs beside another section's.
     by_section = {other.section: other for other in reversed(others)} | {load.section: load}
-    names = {first.steps[0] for first in by_section.values() if first.steps}
-    starts = [
-        flows.operations(tables, flow, 1).begins.min()
-        for flow in flows.of(tables)
-        if flow.name in names
-    ]
-    return float(max(starts, default=0.0))
+    known = [first for first in by_section.values() if first.steps]
+    operations = [_list_operations(tables, first, first.steps[0]) for first in known]
+    return max((float(rows["begin"].min()) for rows in operations if len(rows)), default=0.0)
 
 
-def _list_operations(tables: Tables, flow: Flow, load: _core.Load) -> pd.DataFrame:
-    """Return the `begin`, `end` and `is_good` of a load's operations in one flow.
+def _list_operations(tables: Tables, load: _core.Load, step: str) -> pd.DataFrame:
+    """Return the `begin`, `end` and `is_good` of a load's operations in one of its steps.
 
     A message counts once. It has succeeded when its last copy has arrived.
     """
-    activity = flow.activity
+    (activity,) = [activity for activity in tables.activities if activity.name == load.table]
     parts = []
     for rows in tables.all_rows(activity):
-        rows = flows.select(tables, flow, rows)
+        if activity.group:
+            rows = rows[rows[activity.group] == step]
         if load.senders:
             rows = rows[tables.of_nodes(rows, "key", activity.whom) == load.senders]
         columns = {
