@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Sequence
 
 import numpy as np
 import pandas as pd
@@ -14,9 +15,7 @@ from numpy.typing import NDArray
 from .. import _core
 from .._base.described import Cause
 from .._judging.overload import find_overload
-from .._subjects import flows
 from .._subjects import load as utilization
-from .._subjects.flows import Flow
 from .._subjects.tables import Tables
 
 # The kinds of waits.csv in which work waits by design, however light the load is.
@@ -40,17 +39,14 @@ class Reading:
 
 def read(tables: Tables, load: _core.Load) -> Reading:
     """Return what the tables of a single run show of a load."""
-    by_name = {flow.name: flow for flow in flows.of(tables)}
-    steps = [
-        _list_operations(tables, by_name[name], load) for name in load.steps if name in by_name
-    ]
-    offered = max(map(len, steps), default=0)
+    steps = [_list_operations(tables, load, step) for step in load.steps]
+    offered = max(map(len, steps))
     if not offered:
         return Reading()
     begins = pd.concat([step["begin"] for step in steps])
     first, last = float(begins.min()), float(begins.max())
     successes = steps[-1][steps[-1]["is_good"]]
-    if load.steps[-1] not in by_name or successes.empty:
+    if successes.empty:
         return Reading(offered)
     ends = np.sort(successes["end"].to_numpy()) - first
     latency = sum(_find_shortest_latency(step) for step in steps)
@@ -76,7 +72,7 @@ def read(tables: Tables, load: _core.Load) -> Reading:
 def measure_throughput(ends: NDArray[np.float64], latency: float) -> tuple[float, float]:
     """Return the highest mean rate of successes [1/s] once half are done, and when that is [s].
 
-    The mean counts from the start. That credits no work twice, as the slope of the completions does where
+    The mean counts from the first arrival, because the slope of the completions is too high where
     operations with several phases finish in a bunch. The highest mean leaves out a late tail, such
     as a last block that waits for its timeout.
 
@@ -91,31 +87,25 @@ def measure_throughput(ends: NDArray[np.float64], latency: float) -> tuple[float
     return float(rates[highest]), float(ends[highest])
 
 
-def find_start(tables: Tables) -> float:
-    """Return the time [s] by which each kind of load had begun in a single run."""
-    starts = {}
-    for flow in flows.of(tables):
-        begins = flows.operations(tables, flow, 1).begins
-        if (
-            len(begins)
-            and not flow.is_preparing
-            and flows.round_of(tables, flow, 1).get("report", True)
-        ):
-            # Of flows in one table, such as rounds, the later ones wait for the first.
-            name = flow.activity.name
-            starts[name] = min(float(begins.min()), starts.get(name, np.inf))
-    return max(starts.values(), default=0.0)
+def find_start(tables: Tables, load: _core.Load, others: Sequence[_core.Load]) -> float:
+    """Return the time [s] by which a load and those beside it had begun in a single run."""
+    # Of the loads of one section, such as rounds, the first runs beside another section's.
+    by_section = {other.section: other for other in reversed(others)} | {load.section: load}
+    known = [first for first in by_section.values() if first.steps]
+    operations = [_list_operations(tables, first, first.steps[0]) for first in known]
+    return max((float(rows["begin"].min()) for rows in operations if len(rows)), default=0.0)
 
 
-def _list_operations(tables: Tables, flow: Flow, load: _core.Load) -> pd.DataFrame:
-    """Return the `begin`, `end` and `is_good` of a load's operations in one flow.
+def _list_operations(tables: Tables, load: _core.Load, step: str) -> pd.DataFrame:
+    """Return the `begin`, `end` and `is_good` of a load's operations in one of its steps.
 
     A message counts once. It has succeeded when its last copy has arrived.
     """
-    activity = flow.activity
+    (activity,) = [activity for activity in tables.activities if activity.name == load.table]
     parts = []
     for rows in tables.all_rows(activity):
-        rows = flows.select(tables, flow, rows)
+        if activity.group:
+            rows = rows[rows[activity.group] == step]
         if load.senders:
             rows = rows[tables.of_nodes(rows, "key", activity.whom) == load.senders]
         columns = {
