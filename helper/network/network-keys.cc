@@ -576,7 +576,7 @@ NodeGroupRow::Describe()
             "Time at the start of the node's load that steady-state figures leave out: "
             "results.warmUp if that key is set, and otherwise 0 if the load follows a recording. "
             "Empty if the default applies, a fifth of the load."),
-        Column("arrivals_per_s", &Row::arrivalRate, "1/s",
+        Column("arrival_rate", &Row::arrivalRate, "1/s",
             "Long-run rate of each node's arrivals, with the pauses between bursts. Empty if it is "
             "unknown."),
     });

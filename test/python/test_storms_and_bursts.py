@@ -50,12 +50,13 @@ def test_storms_overload_a_server_only_if_the_next_comes_before_it_has_drained()
     assert found.excess == pytest.approx(1, abs=0.1)
 
 
-def test_storms_that_overflow_a_queue_and_drain_are_no_overload():
-    """Each burst of a sleeping publisher has 30 messages, of which the broker queues 5."""
+def test_bursts_that_overflow_a_queue_and_drain_are_no_overload():
+    """A burst has 30 messages on average, of which the broker sends 2 and queues 5."""
+    bursts = {"arrivals": "bursts", "interval": "1ms", "burstLength": "30ms", "pause": "3s"}
     scenario = {
         **MESSAGES,
         "traffic.duration": "2min",
-        "traffic.publishers": {"count": 1, "interval": "200ms", "sleep": True, "batch": 30},
+        "traffic.publishers": {"count": 1, **bursts},
         "network.links": [{"nodes": "subscriber1", "delay": "25ms"}],
         "mqtt": {"qos": 1, "maxInflightMessages": 2, "maxQueuedMessages": 5},
         "mqtt.mosquitto": "2.0.13",
@@ -86,7 +87,7 @@ def test_a_default_run_of_bursts_has_their_long_run_load():
     """650 sensors offer 650 × 60.5 / 600 per second to a server that serves 50."""
     result = il.run(authentication(650, "20ms", arrivals="bursts", interval="1s"))
 
-    assert result.nodes["arrivals_per_s"].max() == pytest.approx(60.5 / 600, rel=1e-3)
+    assert result.nodes["arrival_rate"].max() == pytest.approx(60.5 / 600, rel=1e-3)
     assert len(result.authentications) / 60 == pytest.approx(65.5, rel=0.2)
     assert result.answer.judgments[1].overload.excess == pytest.approx(65.5 / 50 - 1, abs=0.1)
 

@@ -1971,7 +1971,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Time at the start of the node's load that steady-state figures leave out: results.warmUp if that"
                 " key is set, and otherwise 0 if the load follows a recording. Empty if the default applies, a "
                 "fifth of the load."),
-            "arrivals_per_s": (
+            "arrival_rate": (
                 "real", "1/s",
                 "Long-run rate of each node's arrivals, with the pauses between bursts. Empty if it is unknown."),
         },

@@ -49,7 +49,7 @@ def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
         is_worst = nodes == np.bincount(nodes, waits).argmax()
         if 2 * BATCHES <= is_worst.sum() < len(every):
             row = pd.DataFrame({"point": [point], "node": [names.iloc[is_worst.argmax()]]})
-            rate = tables.of_nodes(row, "arrivals_per_s")[0] if column == sender else math.nan
+            rate = tables.of_nodes(row, "arrival_rate")[0] if column == sender else math.nan
             rate = np.fmin(rate * copies, long_run)
             found.append(_weigh_part(tables, flow, point, every[is_worst], rate, nodes.max() + 1))
     # A node has the less precise figure, which stands only if the flow dilutes it.
@@ -62,19 +62,20 @@ def _weigh_part(
     tables: Tables, flow: Flow, point: int, part: Operations, long_run: float, nodes: int
 ) -> Balance | None:
     """@param nodes among which the part's node is the worst"""
-    patterns = flows.patterns(tables, flow, point)
+    pattern, *others = flows.patterns(tables, flow, point) or {flows.RANDOM}
+    pattern = flows.RANDOM if others else pattern
     share = len(part) / len(flows.operations(tables, flow, point))
-    count = flows.count_messages(tables, flow, point) * share
-    chance = find_chance(count, nodes, is_periodic=patterns == {flows.PERIODIC})
+    chance = find_chance(flows.count_messages(tables, flow, point) * share, nodes)
     stretches = _find_stretches(tables, flow, point)
     if not _stands(part, stretches, stability.is_busy(tables, point)):
         # A timeout may be too short for any load, and a short queue overflows by chance.
         part = part.where(~part.is_timed_out & ~part.is_pending)
-        chance = max(chance, CHANCE_LOSS) if part.is_dropped.any() else chance
+        if part.is_dropped.any():
+            chance, pattern = max(chance, CHANCE_LOSS), flows.RANDOM
     curves = {run: _follow(part, run, *stretch) for run, stretch in stretches.items()}
     # After the load, a queue may be served faster. During it, too few blocks may have left.
     cut = [curve[:, curve[2] <= stretches[run][1]] for run, curve in curves.items()]
-    rule = (long_run, chance, periods.PROGRAM in patterns)
+    rule = (long_run, chance, pattern)
     return weigh(cut, *rule) or weigh(list(curves.values()), *rule)
 
 
@@ -156,7 +157,7 @@ def weigh_clients(tables: Tables, flow: Flow, point: int) -> Balance | None:
         curves.append(
             np.array([due, due / asked, np.sort(operations.begins[in_run]), zeros, zeros])
         )
-    return weigh(curves, asked, stability.Z_995 * find_chance(len(operations)), adapts=False)
+    return weigh(curves, asked, stability.Z_995 * find_chance(len(operations)), flows.RANDOM)
 
 
 def weigh_queues(tables: Tables, point: int) -> Iterator[tuple[str, Balance]]:
@@ -175,6 +176,7 @@ def weigh_queues(tables: Tables, point: int) -> Iterator[tuple[str, Balance]]:
     rows = rows[rows["kind"].isin(kinds) & rows["time_s"].between(begins, ends)]
     # Only `weigh_flow` knows the long-run rate of one sender of bursts.
     rows = rows[~rows["role"].isin(nodes.loc[nodes["arrivals"] == "bursts", "role"])]
+    pattern = periods.PROGRAM if tables.has_devices else flows.RANDOM
     for (kind, role), samples in rows.groupby(["kind", "role"]):
         items = samples["departures"].fillna(0).sum()
         curves = {run: _sample(of_run, kind, items > 0) for run, of_run in samples.groupby("run")}
@@ -184,7 +186,7 @@ def weigh_queues(tables: Tables, point: int) -> Iterator[tuple[str, Balance]]:
         of_role = nodes[nodes["role"] == role]
         senders = of_role.loc[of_role["pattern"] == flows.RANDOM, "count"].sum()
         chance = find_chance(items or messages / max(senders, 1), of_role["count"].sum())
-        if balance := weigh(list(curves.values()), long_run, chance, tables.has_devices):
+        if balance := weigh(list(curves.values()), long_run, chance, pattern):
             worst = samples.loc[samples["wait_s"].idxmax()]
             yield load.NAMES[kind].format(worst["queue"] or worst["node"]), balance
 
@@ -207,10 +209,9 @@ def weigh_work(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, Ba
     times = flow.activity.periods(tables)
     times = times[(times["point"] == point) & (times["flow"] == flow.group)].set_index("run")
     messages = flows.count_messages(tables, flow, point)
-    seconds = max(
-        (times["last"] - times["first"]).sum(),
-        messages / stability.find_long_run_rate(tables, flow, point),
-    )
+    duration, _ = periods.load_of(tables, point, flow.activity.senders(tables, flow.group))
+    sending = np.fmin(times["last"] - times["first"], duration).sum()
+    seconds = max(sending, messages / stability.find_long_run_rate(tables, flow, point))
     nodes = tables.nodes[tables.nodes["point"] == point]
     rarest = (nodes["count"] * seconds / nodes["cycle_s"]).min()
     chance = stability.Z_995 * find_chance(np.fmin(rarest, messages))
@@ -224,7 +225,12 @@ def weigh_work(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, Ba
     overlaps = ends - rows["first"].clip(lower=rows["begin_s"])
     rows = rows.assign(added=rows["added"].clip(upper=overlaps))[overlaps > 0]
     totals = rows.groupby(["kind", "role"]).agg({"added": "sum", "top_node": "last"})
-    senders = set(nodes.loc[nodes["arrivals"] != "", "role"])  # each has only a few arrivals
+    senders = nodes[nodes["arrivals"] != ""].groupby("role")["count"].sum()
+    served = (
+        tables.waits[tables.waits["point"] == point].groupby(["kind", "role"])["served_s"].sum()
+    )
     for (kind, role), work, node in totals.itertuples(name=None):
-        if work > seconds * (1 + chance) and role not in senders:
+        if role in senders:  # the busiest may have had more arrivals by chance, so the mean counts
+            work = min(work, served.get((kind, role), 0.0) / senders[role])
+        if work > seconds * (1 + chance):
             yield load.NAMES[kind].format(node), Balance(work / seconds - 1)

@@ -16,6 +16,8 @@ from typing import Sequence
 import numpy as np
 from numpy.typing import NDArray
 
+from .._subjects.flows import PERIODIC
+from .._subjects.periods import PROGRAM
 from .intervals import BATCHES
 
 SMALLEST_EXCESS = 0.001  # Without chance, any drift of a latency would count. Our choice.
@@ -38,32 +40,35 @@ class Balance:
         return 0.0 if self.shed > (1 - 1 / (1 + self.excess)) / 2 else self.excess
 
 
-def weigh(curves: Sequence[Curve], long_run: float, chance: float, adapts: bool) -> Balance | None:
+def weigh(curves: Sequence[Curve], long_run: float, chance: float, pattern: str) -> Balance | None:
     """Return the balance of a queue in some runs, if it is overloaded.
 
     @param long_run no more than this rate counts as offered, whatever a storm or a burst brought
-    @param chance the excess that chance explains
-    @param adapts whether senders may wait for answers. Then the later batches must show the load
+    @param chance the excess that random arrivals explain
+    @param pattern of the arrivals. Periodic ones leave only the scatter of the service to chance.
+        Programs may wait for answers, so the later batches too must show their load
     """
     rises = [_divide(curve) for curve in curves if curve.shape[1] >= BATCHES]
     if not rises:
         return None
     arrived, arriving, leaving, shed, paused = np.sum(rises, axis=0)
     served, serving = arrived - shed, np.maximum(leaving - paused, 0.0)
-    later = BATCHES // 2 if adapts else 0
+    later = BATCHES // 2 if pattern == PROGRAM else 0
     with np.errstate(all="ignore"):  # a storm arrives at once, and a block leaves at once
         rates = [arrived[first:].sum() / arriving[first:].sum() for first in (0, later)]
         offered = np.fmin.reduce([long_run, *rates])
-        if not offered > np.fmax.reduce(served / serving) * (1 + max(chance, SMALLEST_EXCESS)):
+        best, worst = np.fmax.reduce(served / serving), np.fmin.reduce(served / serving)
+        if pattern == PERIODIC:
+            chance = np.fmin(chance, 1 - worst / best)
+        if not offered > best * (1 + max(chance, SMALLEST_EXCESS)):
             return None
         excess = offered * serving.sum() / served.sum() - 1
         return Balance(float(excess), float(shed[-1] / arrived[-1]))
 
 
-def find_chance(arrivals: float, nodes: float = 1, is_periodic: bool = False) -> float:
+def find_chance(arrivals: float, nodes: float = 1) -> float:
     """Return the standard deviation of a node's load, or how far the worst of several deviates."""
-    deviation = 1 / max(arrivals, 1) if is_periodic else 1 / math.sqrt(max(arrivals, 1))
-    return deviation * math.sqrt(1 + 2 * math.log(max(nodes, 1)))
+    return math.sqrt((1 + 2 * math.log(max(nodes, 1))) / max(arrivals, 1))
 
 
 def _divide(curve: Curve) -> Curve:

@@ -44,7 +44,7 @@ def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
     """Return a flow's messages per second with the pauses of its senders; infinite if unknown."""
     senders = flows.senders(tables, flow, point)
     # An earlier release has only the interval, which gives an upper bound.
-    rates = senders["count"] * senders["arrivals_per_s"].fillna(1 / senders["interval_s"])
+    rates = senders["count"] * senders["arrival_rate"].fillna(1 / senders["interval_s"])
     if len(rates) and rates.notna().all():
         return float(rates.sum())
     if periods.PROGRAM not in flows.patterns(tables, flow, point):
