@@ -362,6 +362,7 @@ class PlatformSection : public Section
         DeclarePlatformNodes(point, organizations.size());
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.platformGateways = point.GetCount("platform.gateways.count");
+        outline.recordsMessages = true;
         if (IsPlatformStateful(point))
         {
             outline.statefulSections.insert("platform");

@@ -76,19 +76,19 @@ OutlineTransport(const ScenarioPoint& point)
 
 /// Adds to the loads what depends on other sections than their own.
 void
-RelateLoads(const ScenarioPoint& point, std::vector<ScenarioLoad>& loads)
+RelateLoads(ScenarioOutline& outline)
 {
-    // These turn messages into transactions, which are a flow of their own.
-    const bool hasFollowers = point.Has("anchoring") || point.Has("platform");
+    auto& loads = outline.loads;
+    const auto& serve = outline.serve;
+    const bool hasRealPrograms = serve.hasMqttPorts || serve.hasFabricPorts || serve.hasRealBroker;
     for (auto& load : loads)
     {
-        // Rounds run one after another.
+        const auto isConcurrent = [&load](const ScenarioLoad& other) {
+            return &other != &load && !(load.takesTurns && other.takesTurns);
+        };
         load.isAlone =
-            !hasFollowers && std::all_of(loads.begin(), loads.end(), [&load](const auto& other) {
-                return &other == &load ||
-                       (other.section == "workload" && load.section == "workload");
-            });
-        if (point.Has("serve") && load.obstacle.empty())
+            !outline.recordsMessages && std::none_of(loads.begin(), loads.end(), isConcurrent);
+        if (hasRealPrograms && load.obstacle.empty())
         {
             load.obstacle = "real programs take part in the run";
         }
@@ -126,7 +126,7 @@ OutlineScenario(const ScenarioPoint& point)
     }
     outline.hasRealCrypto = point.FindText("crypto.execution") == "real";
     outline.transport = OutlineTransport(point);
-    RelateLoads(point, outline.loads);
+    RelateLoads(outline);
     return outline;
 }
 

@@ -129,6 +129,8 @@ struct ScenarioOutline
     /// their own. A longer run of these is another experiment.
     std::set<std::string> statefulSections;
     std::vector<ScenarioLoad> loads; //!< in the order of their sections
+    /// Whether subscribers or gateways turn messages into transactions, a flow of their own.
+    bool recordsMessages{false};
 };
 
 /// @return the outline of a scenario. A swept key has the value that applies without the sweep.

@@ -409,6 +409,7 @@ class TrafficSection : public Section
         outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
         for (const auto& group : point.GetEntries("traffic.subscribers"))
         {
+            outline.recordsMessages |= group.Find("anchorEvery") != nullptr;
             if (!group.FindText("operation").empty()) // the default one only creates new keys
             {
                 outline.statefulSections.insert("traffic");

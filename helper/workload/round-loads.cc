@@ -112,6 +112,7 @@ ListRoundLoads(const ScenarioFields& scenario, const WorkloadSettings& settings)
         ScenarioLoad load{round.label, "workload"};
         load.table = "transactions";
         load.steps = {round.label};
+        load.takesTurns = true;
         load.fillsBlocks = accesses[place].isOrdered;
         if (controller == "replay-rate")
         {

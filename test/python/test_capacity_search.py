@@ -74,6 +74,14 @@ def test_each_section_declares_its_loads():
     assert not any(load.is_alone for load in loads.values())
 
 
+def test_rounds_are_alone_but_messages_that_a_subscriber_records_are_not():
+    rounds = [make_round("create", "CreateAsset", 10), make_round("read", "ReadAsset", 10)]
+    traffic = {"publishers": {"count": 2}, "subscribers": {"anchorEvery": 1}}
+
+    assert all(load.is_alone for load in list_loads({**LEDGER, "workload.rounds": rounds}).values())
+    assert not list_loads({**LEDGER, "traffic": traffic})["telemetry"].is_alone
+
+
 def test_a_trial_has_its_rate_and_keeps_the_other_loads_and_the_limits():
     groups = [{"count": 4, "arrivals": "bursts"}, {"interval": "3s", "arrivals": "poisson"}]
     scenario = il.Scenario.of(

@@ -39,6 +39,7 @@ struct ScenarioLoad
     /// The key of its senders in nodes.csv, if other loads have the same flow; otherwise empty.
     std::string senders{};
     bool fillsBlocks{false}; //!< whether its operations wait until a ledger cuts their block
+    bool takesTurns{false};  //!< whether it runs only before or after others that do, as rounds do
     bool canWait{true};      //!< false: a trial cannot put its start off until LoadTrial::start
     /// Whether its flows are the only ones at the time. OutlineScenario sets it.
     bool isAlone{false};
