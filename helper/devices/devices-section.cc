@@ -85,7 +85,8 @@ class DevicesSection : public Section
         for (const auto& entry : point.GetEntries("devices"))
         {
             outline.deviceGroups.push_back(entry.GetLabel());
-            outline.loads.push_back({entry.GetLabel(), "devices", "a program decides when it sends"});
+            outline.loads.push_back(
+                {entry.GetLabel(), "devices", "a program decides when it sends"});
             const auto& group = groups.emplace_back(DeviceGroup{
                 entry.GetLabel(),
                 entry.FindText("program"),
