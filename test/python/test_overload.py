@@ -336,6 +336,15 @@ def test_what_falls_behind_or_fails_does_not_keep_up(scenario):
     assert "keeps up" not in str(found)
 
 
+def test_data_does_not_keep_up_if_its_verifications_time_out():
+    keys = {"devices": 10, "registration": "provisioned", "rate": 80, "duration": "2s"}
+    keys.update(payload="1KB", verificationTimeout="30ms")
+
+    found = throughput_of({"hosts.device.profile": "raspberry-pi-4", "keyVerification": keys})
+
+    assert found.judgments[1].failures > 30 and "keeps up" not in str(found)
+
+
 def burst(transactions, tps):
     control = {"type": "fixed-rate", "opts": {"tps": tps}}
     write = {"operation": "CreateAsset", "txNumber": transactions, "rateControl": control}

@@ -68,6 +68,13 @@ def test_bursts_that_overflow_a_queue_and_drain_are_no_overload():
     assert judgment.failures > judgment.ended / 4 and not judgment.overload
 
 
+def test_a_sensor_whose_phase_always_meets_a_short_timeout_is_no_overload():
+    """The server is 91 % busy, and a request that waits for two others times out."""
+    judgment = judge(authentication(50, "10ms", interval="550ms", timeout="30ms", duration="10s"))
+
+    assert judgment.failures > 100 and not judgment.overload
+
+
 @pytest.mark.long
 def test_precision_judges_a_storm_by_its_latency(quick):
     answer = il.sweep({**storm(), "require": "p95 latency < 3s"}, {}, precision="5%").answer

@@ -67,7 +67,7 @@ def _weigh_part(
     share = len(part) / len(flows.operations(tables, flow, point))
     chance = find_chance(flows.count_messages(tables, flow, point) * share, nodes)
     stretches = _find_stretches(tables, flow, point)
-    if not _stands(part, stretches, stability.is_busy(tables, point)):
+    if not _stands(part, stretches, nodes == 1 and stability.is_busy(tables, point)):
         # A timeout may be too short for any load, and a short queue overflows by chance.
         part = part.where(~part.is_timed_out & ~part.is_pending)
         if part.is_dropped.any():

@@ -62,10 +62,13 @@ def keeps_up(tables: Tables, flow: Flow, point: int, shortfall: float) -> bool:
     uses = load.of_points(tables).get(point, [])
     busiest = max((use.busy for use in uses if use.kind != "throttle"), default=0.0)
     patterns = flows.patterns(tables, flow, point)
+    # A flow may follow another, as data follows its verification. Rounds are independent.
+    steps = [step for step in flows.of(tables) if step.activity is flow.activity]
+    steps = [flow] if flows.round_of(tables, flow, point) else steps
     return (
         bool(patterns)
         and patterns <= flows.OPEN_PATTERNS
-        and bool(flows.operations(tables, flow, point).is_good.all())
+        and all(flows.operations(tables, step, point).is_good.all() for step in steps)
         and not find_overload(tables, point)
         and busiest * max(shortfall, 1.0) < load.FULL
         and stability.has_emptied(tables, flow, point)
