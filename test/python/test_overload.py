@@ -138,7 +138,30 @@ def test_one_slow_subscriber_is_not_diluted_by_the_others():
     scenario = {**window(30, 1000), "traffic.subscribers.count": 20, "traffic.duration": "5s"}
     scenario["network.link.delay"] = "1ms"
 
-    assert overload_of(scenario).excess == pytest.approx(0.5, abs=0.1)
+    found = overload_of(scenario)
+
+    assert found.excess == pytest.approx(0.5, abs=0.1) and "at subscriber1 " in found.reason
+
+
+def test_a_backlog_that_keeps_breaking_its_connection_is_overload():
+    """The link carries 11.5 of 23 messages per second, and pings wait behind them."""
+    slow = {"network.links": [{"nodes": "publisher1", "rate": "100kbps"}], "mqtt.keepAlive": "15s"}
+    scenario = {**MESSAGES, **traffic(23, payload="1000B"), **slow, "traffic.duration": "4min"}
+
+    result = il.run(scenario)
+
+    assert (result.events["event"] == "connection-lost").sum() > 3
+    assert result.answer.judgments[1].overload.excess == pytest.approx(1, abs=0.3)
+
+
+@pytest.mark.long
+def test_short_timeouts_at_a_resource_that_is_never_idle_are_overload():
+    """The broker allows about 54 verifications per second."""
+    keys = {"devices": 300, "registration": "provisioned", "rate": 70, "duration": "5s"}
+    keys.update(payload="1KB", verificationTimeout="200ms")
+    scenario = {"hosts.device.profile": "raspberry-pi-4", "network.link.delay": "10ms"}
+
+    assert overload_of({**scenario, "keyVerification": keys})
 
 
 def test_the_busiest_of_many_links_is_not_overloaded_by_chance():

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from typing import Iterator
 
 import numpy as np
@@ -48,10 +49,12 @@ def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
         nodes = label_rows(names)
         is_worst = nodes == np.bincount(nodes, waits).argmax()
         if 2 * BATCHES <= is_worst.sum() < len(every):
-            row = pd.DataFrame({"point": [point], "node": [names.iloc[is_worst.argmax()]]})
+            node = names.iloc[is_worst.argmax()]
+            row = pd.DataFrame({"point": [point], "node": [node]})
             rate = tables.of_nodes(row, "arrival_rate")[0] if column == sender else math.nan
             rate = np.fmin(rate * copies, long_run)
-            found.append(_weigh_part(tables, flow, point, every[is_worst], rate, nodes.max() + 1))
+            balance = _weigh_part(tables, flow, point, every[is_worst], rate, nodes.max() + 1)
+            found.append(balance and replace(balance, node=node))
     # A node has the less precise figure, which stands only if the flow dilutes it.
     balances = list(filter(None, found))
     diluted = [balance for balance in balances if balance.excess > 3 * balances[0].excess]
@@ -67,7 +70,11 @@ def _weigh_part(
     share = len(part) / len(flows.operations(tables, flow, point))
     chance = find_chance(flows.count_messages(tables, flow, point) * share, nodes)
     stretches = _find_stretches(tables, flow, point)
-    if not _stands(part, stretches, nodes == 1 and stability.is_busy(tables, point)):
+    busy = max((use.busy for use in load.list_saturated(tables, point)), default=0.0)
+    busy = busy if nodes == 1 and point not in tables.faults["point"].values else 0.0
+    if busy:  # a backlog also ends connections, as when it delays their pings
+        part = replace(part, is_timed_out=np.isinf(part.latencies) & ~part.is_dropped)
+    if not _stands(part, stretches, busy):
         # A timeout may be too short for any load, and a short queue overflows by chance.
         part = part.where(~part.is_timed_out & ~part.is_pending)
         if part.is_dropped.any():
@@ -115,8 +122,8 @@ def _avoid_faults(
     yield begin, end
 
 
-def _stands(operations: Operations, stretches: Spans, is_busy: bool) -> bool:
-    """Return whether all operations of the last two batches had to wait."""
+def _stands(operations: Operations, stretches: Spans, busy: float) -> bool:
+    """Return whether the last two batches had to wait. @param busy of a saturated resource"""
     is_last = np.zeros(len(operations), dtype=bool)
     for run, (begin, end) in stretches.items():
         is_late = operations.begins >= end - 2 * (end - begin) / BATCHES
@@ -124,9 +131,11 @@ def _stands(operations: Operations, stretches: Spans, is_busy: bool) -> bool:
     is_answered = ~operations.is_pending & np.isfinite(operations.latencies)
     latencies = operations.latencies[is_answered & is_last]
     if not len(latencies):  # the wait has outgrown the timeout, or the rest of the run
-        return bool(is_answered.any()) or is_busy
-    idle = operations.latencies[is_answered].min()
-    return bool(latencies.min() > max(STANDING * idle, np.median(latencies) / STANDING))
+        return bool(is_answered.any() or busy)
+    idle, median = operations.latencies[is_answered].min(), np.median(latencies)
+    if busy >= stability.SATURATED or (busy and median > STANDING * idle):
+        return True
+    return bool(latencies.min() > max(STANDING * idle, median / STANDING))
 
 
 def _follow(operations: Operations, run: int, begin: float, end: float) -> Curve:

@@ -33,6 +33,7 @@ class Balance:
 
     excess: float  # offered over served, minus 1
     shed: float = 0.0  # the share of the arrivals that the last batch has shed
+    node: str = ""  # if the figures are those of one sender or subscriber of a flow
 
     @property
     def growth(self) -> float:

@@ -101,6 +101,7 @@ def _from_queue(name: str, balance: Balance) -> Overload:
 
 
 def _describe(queue: str, balance: Balance) -> Overload:
+    queue += balance.node and f" at {balance.node}"
     reason = f"{queue} stays full, and then sheds {percent(balance.shed)}"
     if balance.growth:
         reason = f"{queue} grows by {human(balance.growth, 's')} per second"
