@@ -131,7 +131,7 @@ def test_the_answer_says_how_much_more_was_offered_than_served(queue):
 
     excess = answer.to_dict()["points"][0]["overload"]["excess"]
     assert excess == pytest.approx(0.5, abs=0.01)
-    assert f"{100 * excess:.3g} % more is offered than served" in answer.sentences[0]
+    assert f"as {100 * excess:.3g} % more is offered than served" in answer.sentences[0]
 
 
 def test_one_slow_subscriber_is_not_diluted_by_the_others():

@@ -75,6 +75,13 @@ def test_a_sensor_whose_phase_always_meets_a_short_timeout_is_no_overload():
     assert judgment.failures > 100 and not judgment.overload
 
 
+def test_retransmissions_that_outlast_the_run_are_no_overload():
+    """A fifth of the operations take several seconds, whenever they begin."""
+    scenario = authentication(100, "1ms", interval="1s", duration="5s")
+
+    assert not judge({**scenario, "network.link.loss": 0.3}).overload
+
+
 @pytest.mark.long
 def test_precision_judges_a_storm_by_its_latency(quick):
     answer = il.sweep({**storm(), "require": "p95 latency < 3s"}, {}, precision="5%").answer

@@ -334,7 +334,7 @@ def test_run_compare_and_find_print_the_line_and_end_their_json_with_it(
         said = capfd.readouterr()
         fields = json.loads(said.out)
         later = ("worst", "precision", "range", "not_simulated", "warnings", "choice", "advice")
-        later += ("flat_keys",)
+        later += ("flat_keys", "full")
         assert [name for name in fields if name not in later][-1] == "trust"
         return fields["trust"], " ".join(said.err.split())
 

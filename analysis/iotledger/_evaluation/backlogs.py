@@ -13,7 +13,7 @@ import numpy as np
 import pandas as pd
 
 from .._base.frames import label_rows, places
-from .._subjects import flows, load, periods
+from .._subjects import flows, load, periods, steady
 from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables, once
 from . import stability
@@ -79,6 +79,8 @@ def _weigh_part(
         part = part.where(~part.is_timed_out & ~part.is_pending)
         if part.is_dropped.any():
             chance, pattern = max(chance, CHANCE_LOSS), flows.RANDOM
+        elif not _waits_longer(part.where(np.isfinite(part.latencies))):
+            return None  # slow retries also pile up, until the run has outlasted the slowest
     curves = {run: _follow(part, run, *stretch) for run, stretch in stretches.items()}
     # After the load, a queue may be served faster. During it, too few blocks may have left.
     cut = [curve[:, curve[2] <= stretches[run][1]] for run, curve in curves.items()]
@@ -138,6 +140,15 @@ def _stands(operations: Operations, stretches: Spans, busy: float) -> bool:
     return bool(latencies.min() > max(STANDING * idle, median / STANDING))
 
 
+def _waits_longer(operations: Operations) -> bool:
+    """Return whether Welch's test finds the later half of some operations to be slower."""
+    halves = np.array_split(operations.latencies[np.argsort(operations.begins)], 2)
+    if len(halves[1]) < 2:
+        return False
+    error = math.sqrt(sum(half.var(ddof=1) / len(half) for half in halves))
+    return bool(halves[1].mean() - halves[0].mean() > stability.Z_995 * error)
+
+
 def _follow(operations: Operations, run: int, begin: float, end: float) -> Curve:
     """Return an observation for each operation that has left. One that was lost is no work."""
     is_shed = operations.is_dropped | operations.is_timed_out
@@ -179,6 +190,8 @@ def weigh_queues(tables: Tables, point: int) -> Iterator[tuple[str, Balance]]:
     warm_ups = nodes["warm_up_s"].fillna(periods.WARM_UP * nodes["duration_s"])
     begins = load.with_increments(rows).groupby("run")["since_s"].transform("max")
     ends = begins + (nodes["duration_s"] - warm_ups).max()
+    lasts = steady.spans(tables).query("point == @point").groupby("run")["end"].max()
+    ends = ends.fillna(rows["run"].map(lasts))  # rounds have no duration in nodes.csv
     if stability.is_disturbed(tables, point):  # no operation tells when a fault's backlog has left
         faults = tables.faults[tables.faults["point"] == point]
         ends = ends.where(ends <= faults["begin_s"].min())

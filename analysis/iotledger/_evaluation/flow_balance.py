@@ -61,7 +61,7 @@ def weigh(curves: Sequence[Curve], long_run: float, chance: float, pattern: str)
         best, worst = np.fmax.reduce(served / serving), np.fmin.reduce(served / serving)
         if pattern == PERIODIC:
             chance = np.fmin(chance, 1 - worst / best)
-        if not offered > best * (1 + max(chance, SMALLEST_EXCESS)):
+        if not math.inf > offered > best * (1 + max(chance, SMALLEST_EXCESS)):
             return None
         excess = offered * serving.sum() / served.sum() - 1
         return Balance(float(excess), float(shed[-1] / arrived[-1]))

@@ -42,6 +42,8 @@ def is_sustained(tables: Tables, flow: Flow, point: int) -> bool:
 @once
 def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
     """Return a flow's messages per second with the pauses of its senders; infinite if unknown."""
+    if flows.round_of(tables, flow, point):
+        return max(flows.offered_rates(tables, flow, point).values(), default=math.inf)
     senders = flows.senders(tables, flow, point)
     # An earlier release has only the interval, which gives an upper bound.
     rates = senders["count"] * senders["arrival_rate"].fillna(1 / senders["interval_s"])
@@ -104,4 +106,5 @@ def find_saturated(tables: Tables, flow: Flow, point: int) -> load.Use | None:
     span = flows.period_of(tables, flow, point, flows.operations(tables, flow, point).runs[0])
     expected = find_long_run_rate(tables, flow, point) * (span.last - span.first)
     is_storm = flows.RANDOM not in patterns and expected < load.FULL * (count - 1)
+    is_storm = is_storm and not flows.round_of(tables, flow, point)
     return uses[0] if uses[0].busy >= least and not is_storm else None

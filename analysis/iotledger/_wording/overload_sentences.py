@@ -21,10 +21,10 @@ MULTIPLE = 2.0  # the excess from which a factor reads better than a percentage
 
 
 def describe(overload: Overload) -> str:
-    """Return how much more was offered than served, and where that shows."""
+    """Return where an overload shows, and how much more was offered than served."""
     if overload.is_of_clients or not math.isfinite(overload.excess):
         return overload.reason
-    return f"{_describe_excess(overload.excess)}, and {overload.reason}"
+    return f"{overload.reason}, as {_describe_excess(overload.excess)}"
 
 
 def describe_worst(overloads: Sequence[Overload]) -> str:
