@@ -210,12 +210,41 @@ def test_ctrl_c_loses_no_trial(run, tmp_path, executed, monkeypatch):
         patch.setattr(variants, "make_runs", interrupt)
         _, said, code = run(SERVER)
     assert code == 1 and "repeat the command to resume" in said and trials(executed)
-    assert "no trials measured it" in flat(call("report", "out", cwd=tmp_path)[0])
+    assert "its trials have not finished" in flat(call("report", "out", cwd=tmp_path)[0])
 
     printed, _, code = run(SERVER, "--json")
 
     assert code == 0 and len(executed) == len(set(executed))
     assert figures_of(printed)[0]["value"] == pytest.approx(SERVED, rel=0.1)
+
+
+@pytest.mark.parametrize("was_finished", [False, True])
+def test_an_interruption_among_the_trials_is_not_one_among_the_runs(
+    run, searched, tmp_path, was_finished
+):
+    def interrupt(request):
+        raise sweeps.SweepInterrupted(3, 4)
+
+    searched(interrupt)
+    if was_finished:
+        run(SERVER, "--set", "answer=[mean latency]")
+
+    _, said, _ = run(SERVER, "--require", "capacity > 5")
+
+    reported = flat(call("report", "out", cwd=tmp_path)[0])
+    assert "interrupted: 3 of 4 capacity trials of this round finished" in said
+    assert "its trials have not finished; repeat the command" in reported
+    assert "ask iot-ledger run" not in reported and "require: undecided" in reported
+
+
+@pytest.mark.long
+def test_progress_tells_trials_from_runs(run, capsys):
+    _, command, _ = run(SERVER)
+    il.sweep(yaml.safe_load(SERVER), progress=True)
+
+    for said in (command, capsys.readouterr().err):
+        assert said.count("1 of 1 run finished") == 1
+        assert "1 of 1 capacity trial finished" in said
 
 
 @pytest.mark.long
@@ -429,6 +458,66 @@ def test_a_name_selects_one_load(searched):
 
     every = il.run({**both, "answer": ["capacity"]}).answer
     assert {figure.subject for figure in every.figures} == {"telemetry", "authentication"}
+
+
+@pytest.mark.parametrize(
+    "keys, load",
+    [
+        ("protocol: mtp", "datasend"),
+        ("protocol: sscp, topics: [{ name: A, subscribers: [1] }]", "topic-send"),
+    ],
+)
+def test_only_the_names_of_what_is_counted_select_key_verification(run, keys, load):
+    sending = {"datasend": "sending data", "topic-send": "sending to a topic"}
+    text = f"keyVerification: {{ {keys} }}"
+    for name in ("key verification", load, sending.pop(load)):
+        assert run(text, "--set", f"require=capacity of {name} > 5", command="check")[2] == 0
+
+    for name in ("pubcheck", *sending.values()):
+        _, said, code = run(text, "--set", f"require=capacity of {name} > 5", command="check")
+        assert code == 2 and f"expected the capacity of {load}, got '{name}'" in said
+
+
+def test_a_figure_that_two_entries_name_is_shown_once(searched):
+    searched(lambda request: exact(7.0))
+    entries = ["capacity of telemetry", "capacity", "mean latency", "mean latency of telemetry"]
+
+    answer = il.run({**yaml.safe_load(SENSORS), "answer": entries}).answer
+
+    assert [figure.label for figure in answer.figures] == ["capacity", "mean latency"]
+    assert len(answer.table.head) == 2 and not answer.warnings
+
+
+@pytest.mark.parametrize("answer", ["capacity", "mean latency"])
+def test_the_bottleneck_beside_a_capacity_names_its_load(run, searched, answer):
+    searched(lambda request: exact(7.0))
+
+    printed, _, _ = run(SENSORS, "--set", f"answer=[{answer}]")
+
+    line = flat(printed).partition("bottleneck: ")[2]
+    assert "busiest resource" in line
+    assert line.startswith("at the written load (not at capacity), ") == (answer == "capacity")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("step, has_intervals", [(0.001, False), (1.0, True)])
+def test_only_intervals_that_are_shown_are_explained(run, searched, tmp_path, step, has_intervals):
+    searched(lambda request: exact(229.0 + step * request.run))
+    asked = ("--set", "answer=[capacity]", "--require", "capacity > 200", "--precision", "5%")
+
+    printed, _, _ = run(SERVER, *asked)
+
+    report = (tmp_path / "out" / "report.html").read_text("utf-8")
+    assert printed.count("in parentheses") == 2 * has_intervals
+    assert ("In parentheses: the 99 %" in report) == has_intervals
+    assert ("Parentheses have the 95 %" in report) == has_intervals
+
+
+def test_list_says_which_times_leave_out_trials(tmp_path):
+    printed, _, _ = call("list", "capacity", cwd=tmp_path)
+
+    marked = [line.split()[1] for line in printed.splitlines() if "s + trials" in line]
+    assert marked == ["latency-and-capacity", "fabric-capacity"] and "mtp-capacity" in printed
 
 
 @pytest.mark.long
