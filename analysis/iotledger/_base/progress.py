@@ -127,9 +127,10 @@ class Silent:
 class PlainLines:
     """A line now and then, for logs."""
 
-    def __init__(self, stream: TextIO, advise: Callable[[], str] = str):
+    def __init__(self, stream: TextIO, advise: Callable[[], str] = str, nouns: str = "runs"):
         self._stream = stream
         self._advise = advise
+        self._nouns = nouns
         self._total = 0
         self._kept = 0
         self._shown = (0, 0)
@@ -140,7 +141,7 @@ class PlainLines:
         self._total, self._kept = total, kept
         self._shown, self._last = (kept, 0), time.monotonic()
         already = f", {kept} of them finished before" if kept else ""
-        self._say(f"{total} {noun(total, 'runs')}{already}; {jobs} at a time")
+        self._say(f"{total} {noun(total, self._nouns)}{already}; {jobs} at a time")
         if expected >= LONG_SECONDS:
             self._say(foretell(expected, self._advise()))
 
@@ -154,7 +155,7 @@ class PlainLines:
             self._shown, self._last = ended, now
             bad = f", {failed} failed" if failed else ""
             rest = "" if complete else outlook(left, simulated, activity)
-            self._say(f"{ended[0]} of {self._total} {noun(self._total, 'runs')} finished{bad}{rest}")
+            self._say(f"{ended[0]} of {self._total} {noun(self._total, self._nouns)} finished{bad}{rest}")
 
     def end(self) -> None:
         pass
@@ -166,7 +167,7 @@ class PlainLines:
 class Bar:
     """A live bar on a terminal."""
 
-    def __init__(self, stream: TextIO, advise: Callable[[], str] = str):
+    def __init__(self, stream: TextIO, advise: Callable[[], str] = str, nouns: str = "runs"):
         from rich.console import Console
         from rich.progress import BarColumn, Progress as RichProgress, TextColumn
 
@@ -175,6 +176,7 @@ class Bar:
             TextColumn("{task.percentage:>3.0f} %"), TextColumn("{task.fields[counts]}"),
             console=Console(file=stream), transient=True, expand=True)
         self._advise = advise
+        self._nouns = nouns
         self._task: Any = None
         self._total = 0
         self._kept = 0
@@ -196,15 +198,16 @@ class Bar:
 
     def _counts(self, done: int, failed: int) -> str:
         bad = f", [red]{failed} failed[/red]" if failed else ""
-        return f"{self._kept + done} of {self._total} {noun(self._total, 'runs')}{bad}"
+        return f"{self._kept + done} of {self._total} {noun(self._total, self._nouns)}{bad}"
 
 
 class Line:
     """A bar of text in one line that is written over, for notebooks: they know a carriage return, but no cursor."""
 
-    def __init__(self, stream: TextIO, advise: Callable[[], str] = str):
+    def __init__(self, stream: TextIO, advise: Callable[[], str] = str, nouns: str = "runs"):
         self._stream = stream
         self._advise = advise
+        self._nouns = nouns
         self._total = 0
         self._kept = 0
         self._shown = ""
@@ -220,7 +223,7 @@ class Line:
         bad = f", {failed} failed" if failed else ""
         rest = "" if self._kept + done + failed == self._total else outlook(left, simulated, activity)
         text = (f"{'█' * int(share * LINE_BAR):░<{LINE_BAR}} {100 * share:3.0f} % "
-                f"{self._kept + done} of {self._total} {noun(self._total, 'runs')}{bad}{rest}").ljust(len(self._shown))
+                f"{self._kept + done} of {self._total} {noun(self._total, self._nouns)}{bad}{rest}").ljust(len(self._shown))
         if text != self._shown:
             self._shown = text
             print(f"\r{text}", end="", file=self._stream, flush=True)
@@ -263,17 +266,18 @@ class Steps:
             self._bar.stop()
 
 
-def for_stream(stream: TextIO | None = None, advise: Callable[[], str] = str) -> Progress:
+def for_stream(stream: TextIO | None = None, advise: Callable[[], str] = str, nouns: str = "runs") -> Progress:
     """The progress display that suits a stream, standard error by default.
 
     @param advise asked before long runs: says how to make them faster, or nothing
+    @param nouns what is counted
     """
     stream = stream or sys.stderr
-    return Bar(stream, advise) if stream.isatty() else PlainLines(stream, advise)
+    return Bar(stream, advise, nouns) if stream.isatty() else PlainLines(stream, advise, nouns)
 
 
-def for_caller(advise: Callable[[], str] = str) -> Progress:
+def for_caller(advise: Callable[[], str] = str, nouns: str = "runs") -> Progress:
     """The progress display for a sweep that Python code asked for: the command's, or one line in a notebook."""
     in_notebook = any(kind.__module__.startswith("ipykernel.") for kind in type(sys.stdout).__mro__)
     # A notebook shows standard error in red.
-    return Line(sys.stdout, advise) if in_notebook else for_stream(advise=advise)
+    return Line(sys.stdout, advise, nouns) if in_notebook else for_stream(advise=advise, nouns=nouns)

@@ -17,6 +17,8 @@ from . import loads
 from .samples import Samples
 from .value import Metric, Value
 
+UNFINISHED = "its trials have not finished; repeat the command"
+
 
 @dataclass(frozen=True)
 class _Load:
@@ -68,6 +70,8 @@ class CapacityMetrics:
         rows = self._tables.capacities
         if reason := capacities.explain(rows[rows["load"].isin([load.name for load in named])]):
             return reason
+        if self._tables.unfinished:
+            return UNFINISHED
         if self._tables.has_devices:
             return f"no program recorded it, and no trials measured it; {loads.USE_FIND}"
         return "no trials measured it; ask iot-ledger run for it, with answer, require or best"
@@ -78,7 +82,7 @@ class CapacityMetrics:
             if rows is None and point in set(self._tables.capacities["point"]):
                 return Value()  # this point has other loads
             reason = "" if rows is None else capacities.explain(rows)
-            return Value(missing=reason or "its trials have not finished; repeat the command")
+            return Value(missing=reason or UNFINISHED)
         assert rows is not None
         row = self._samples.by_table[TABLE, capacities.name_row(load)]
         value = self._samples.evaluate(row, statistic, point, run)

@@ -588,6 +588,12 @@ def needs_trials(term: Term, scenario: _core.Scenario) -> bool:
     return term.quantity == CAPACITY and not loads.may_be_recorded(term.subject, scenario)
 
 
+def asks_for_trials(scenario: _core.Scenario) -> bool:
+    """Return whether any term of a scenario's `answer`, `require` or `best` needs trials."""
+    asked = list_asked(read_heading(scenario.to_yaml()))
+    return any(needs_trials(term, scenario) for _, term in asked)
+
+
 def refuse_trials(terms: Iterable[Term], scenario: _core.Scenario, key: str, hint: str) -> None:
     """Raise ValueError if a command that makes no capacity trials is asked for a capacity.
 

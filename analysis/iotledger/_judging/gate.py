@@ -51,6 +51,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         "overload",
         "is_capacity",
         "is_lower_bound",
+        "awaits_trials",
     )
 
     label: str = ""  # of the metric that has the value
@@ -62,6 +63,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     overload: str = ""  # with `precision`: the queue that grows, for which every clause fails
     is_capacity: bool = False  # whether it is about trials at other loads, and not about the runs
     is_lower_bound: bool = False  # whether the true value is higher, by an unknown amount
+    awaits_trials: bool = False  # whether it is a capacity that an unfinished sweep still lacks
 
     def __new__(
         cls,
@@ -79,6 +81,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         overload: str = "",
         is_capacity: bool = False,
         is_lower_bound: bool = False,
+        awaits_trials: bool = False,
     ) -> Self:
         check = tuple.__new__(cls, (clause, value, run, error, flow))
         vars(check).update(
@@ -86,6 +89,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         )
         vars(check).update(pooled=pooled, overload=overload)
         vars(check).update(is_capacity=is_capacity, is_lower_bound=is_lower_bound)
+        vars(check).update(awaits_trials=awaits_trials)
         return check
 
     @property
@@ -107,8 +111,8 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
 
     @property
     def is_undecided(self) -> bool:
-        """Whether the runs of `precision`, or a lower bound, allow both verdicts."""
-        return bool(self.pooled and self.caveat) or self.is_beyond_trials
+        """Whether the runs of `precision`, a lower bound or missing trials allow both verdicts."""
+        return bool(self.pooled and self.caveat) or self.is_beyond_trials or self.awaits_trials
 
     @property
     def is_beyond_trials(self) -> bool:
@@ -164,7 +168,9 @@ def judge(
                 check = gap
             else:
                 check = check_point(clause, of_clause, limited, point, runs)
-            found[point].append(check._replace(is_capacity=is_capacity))
+            awaits_trials = bool(is_capacity and check.error and evaluator.tables.unfinished)
+            check = check._replace(is_capacity=is_capacity, awaits_trials=awaits_trials)
+            found[point].append(check)
     return found
 
 

@@ -154,6 +154,7 @@ def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
 def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables:
     """Makes merged files in a folder of their own from the runs of a sweep that have finished; it may be going on."""
     from .. import _core
+    from .._evaluation.conditions import asks_for_trials
 
     scenario = _core.Scenario.load(str(out / "scenario.yaml"))
     points = expand(scenario)
@@ -164,10 +165,12 @@ def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables
     if not runs:
         raise ResultError(f"{out}: expected the runs of its scenario.yaml, found those of another")
     total = len(points) * scenario.repetitions
+    state = f"{len(runs)} of {total} {noun(total, 'runs')} had finished" * (len(runs) < total)
+    if not state and asks_for_trials(scenario):
+        state = "the runs before the capacity trials had finished"
     withdraw_unfinished(out)
     (out / UNFINISHED).mkdir(exist_ok=True)
-    return publish_runs(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
-                        f"{len(runs)} of {total} {noun(total, 'runs')} had finished" * (len(runs) < total), answer)
+    return publish_runs(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text), state, answer)
 
 
 def _locate_points(out: Path, points: Sequence[Point], scenario_yaml: str) -> dict[int, Path]:

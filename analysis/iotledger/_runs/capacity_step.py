@@ -20,15 +20,18 @@ from .._base.heading import read_heading
 from .._base.points import expand, file_name
 from .._base.progress import Progress, Silent
 from .._base.refusals import without_place
+from .._base.text import noun
 from .._evaluation import conditions, loads
 from .._store import capacity_table, former_defaults
 from .._store.capacity_table import FAILED, MEASURED, NO_RATE, NOT_ASKED, OVER, TRIALS, Row
 from .scenario import Scenario
-from .sweeps import Plan, SweepError
+from .sweeps import Plan, SweepError, SweepInterrupted
 from .workers import Task
 
 if TYPE_CHECKING:
     from .capacity_search import Capacity, Request
+
+NOUNS = "capacity trials"
 
 
 class Run(NamedTuple):
@@ -45,7 +48,7 @@ class CapacityStep:
 
     scenario: Scenario
     points: Callable[[], Mapping[int, Scenario]]  # returns each point's scenario as written
-    progress: Callable[[], Progress] | None = None
+    progress: Callable[..., Progress] | None = None  # such as `progress.for_stream`
     options: Mapping[str, Any] = field(default_factory=dict)  # of `sweeps.make_plan`
     announce: Callable[[], None] | None = None  # is called before the first trial is executed
     # The error of each measurement that has failed. A repeated command tries these again.
@@ -56,7 +59,7 @@ class CapacityStep:
         cls,
         scenario: Scenario,
         plan: Plan,
-        progress: Callable[[], Progress] | None,
+        progress: Callable[..., Progress] | None,
         announce: Callable[[], None] | None = None,
     ) -> CapacityStep:
         """Return the step for a sweep, whose trials are made as its runs are."""
@@ -138,6 +141,9 @@ class CapacityStep:
         progress = _Rounds(self.progress, self.announce)
         try:
             return list(measure(requests, jobs, executor, progress, self.options))
+        except SweepInterrupted as stop:
+            counted = f"{noun(stop.total, NOUNS)} of this round"
+            raise SweepInterrupted(stop.finished, stop.total, counted) from None
         except SweepError as error:
             errors = [_find_error(request, error) for request in requests]
             if not any(errors):
@@ -198,7 +204,7 @@ def estimate_seconds(run: Path) -> float:
 class _Rounds:
     """Implements `Progress` for trials, of which each round gets a display of its own."""
 
-    def __init__(self, make: Callable[[], Progress] | None, announce: Callable[[], None] | None):
+    def __init__(self, make: Callable[..., Progress] | None, announce: Callable[[], None] | None):
         self._make, self._announce = make, announce
         self._shown: Progress = Silent()
 
@@ -206,7 +212,7 @@ class _Rounds:
         if self._announce:
             self._announce()
             self._announce = None
-        self._shown = self._make() if self._make else Silent()
+        self._shown = self._make(nouns=NOUNS) if self._make else Silent()
         self._shown.begin(total, kept, jobs, expected)
 
     def update(

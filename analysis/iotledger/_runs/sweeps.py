@@ -78,13 +78,15 @@ class SweepError(RuntimeError):
 class SweepInterrupted(KeyboardInterrupt):
     """Ctrl-C: finished runs are kept. `finished` of `total` are there."""
 
-    def __init__(self, finished: int, total: int):
+    def __init__(self, finished: int, total: int, counted: str = ""):
+        """@param counted the words after the total, if it is not one of runs"""
         self.finished = finished
         self.total = total
-        super().__init__(f"{finished} of {total} {noun(total, 'runs')} finished")
+        self._counted = counted or noun(total, "runs")
+        super().__init__(f"{finished} of {total} {self._counted} finished")
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self.finished, self.total)
+        return type(self), (self.finished, self.total, self._counted)
 
 
 def make_plan(scenario: Any, out: str | Path,
