@@ -23,7 +23,7 @@ from .._judging.advice import Advice
 from .._judging.judgment import Judgment, Verdict, having
 from .._trust.trust import Trust
 from . import answer_grid
-from .answer_table import BEST, find_marks, notes_on
+from .answer_table import BEST, find_marks, notes_on, shows_intervals
 from .terminal import RULE, draw, table_lines, trust_lines, wrap
 from .verdict import tell_not_simulated
 
@@ -344,7 +344,7 @@ def _requirement(answer: Answer) -> list[str]:
     notes = []
     if answer.repetitions > 1 and not answer.precision:
         notes.append(f"the worst of {answer.repetitions} runs")
-    notes += notes_on(answer.checks)
+    notes += notes_on(answer.checks, answer.verdicts)
     asked = answer.requirement + (", and the check" if answer.violations else "")
     table = table_lines(answer.verdicts)
     return ["", *table, *_note(notes), *wrap(f"{verdict}: {asked}", "require:")]
@@ -413,7 +413,9 @@ def _legend(answer: Answer, rows: Sequence[str], left_out: Mapping[str, int]) ->
     """@param left_out the numbers of things that only the report has, by their noun"""
     notes: list[str] = []
     if answer.precision:
-        notes += filter(None, [answer.stage, "in parentheses: 95 % confidence interval"])
+        notes += filter(None, [answer.stage])
+        if shows_intervals(answer.table):
+            notes.append("in parentheses: 95 % confidence interval")
     elif answer.repetitions > 1:
         runs = f"{answer.repetitions} runs"
         notes.append(f"{runs} each" if len(answer.points) > 1 else runs)

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+import re
 import statistics
 from dataclasses import replace
 from typing import Collection, Iterable, Mapping, Sequence
@@ -31,6 +32,7 @@ INFINITE = "in the overall latency, lost messages and unanswered operations coun
 MOST_LETTERS = 60  # of a swept value
 MOST_COLUMNS = 6  # of figures, that a terminal surely has room for
 SMALL_PART = 0.01  # share of the latency below which stages are shown together
+INTERVAL = re.compile(r"\((at least|\S+( \S+)? to) ")  # as `tell_interval` writes it
 
 Cell = tuple[Figure, int] | None  # a figure at a point
 
@@ -140,7 +142,12 @@ def of_checks(judgments: Mapping[int, Judgment], tables: Tables) -> Table:
     return _joined(texts, columns)
 
 
-def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
+def shows_intervals(table: Table) -> bool:
+    """Return whether a table has an interval in parentheses. One with equal ends is left out."""
+    return any(INTERVAL.search(cell) for row in table.rows for cell in row[table.text_columns :])
+
+
+def notes_on(checks: Mapping[int, Sequence[Check]], table: Table | None) -> list[str]:
     """What the table of `of_checks` needs explained."""
     is_infinite = any(
         check.fails_by_left_out and check.clause.quantity == LATENCY
@@ -148,7 +155,7 @@ def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
         for check in of_point
     )
     notes = [INFINITE] if is_infinite else []
-    if any(check.pooled for of_point in checks.values() for check in of_point):
+    if table and shows_intervals(table):
         notes.append("in parentheses: the 99 % confidence interval, which decides")
     return notes
 

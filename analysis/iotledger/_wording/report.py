@@ -126,14 +126,15 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
 def _show_answer(answer: answers.Answer) -> Iterator[Section]:
     """The tables behind the first screen."""
     rule = "The runs of a sweep point are pooled." if answer.precision else "A sweep point passes only if all its runs pass."
+    legend = ""
+    if answer.precision and answer_table.shows_intervals(answer.table):
+        legend = "Parentheses have the 95 % confidence interval."
+    elif not answer.precision and any(figure.ci95 for figure in answer.figures):
+        legend = "The value after ± is the half-width of the 95 % confidence interval."
     for heading, note, table in (
-            ("Key figures",
-             ("Parentheses have the 95 % confidence interval." if answer.precision else
-              "The value after ± is the half-width of the 95 % confidence interval.")
-             * any(own.ci95 for own in answer.figures),
-             answer.table if answer.figures else None),
+            ("Key figures", legend, answer.table if answer.figures else None),
             ("Requirement", " ".join([f"{answer.requirement}. {rule}",
-                                      *map(sentence, answer_table.notes_on(answer.checks))]), answer.verdicts)):
+                                      *map(sentence, answer_table.notes_on(answer.checks, answer.verdicts))]), answer.verdicts)):
         if table:
             is_long = len(table.rows) > MOST_OPEN or (table is answer.verdicts and answer.is_sweep)
             yield Section(heading, note, tables=[replace(table, heading="Table" * is_long, is_folded=is_long)])
