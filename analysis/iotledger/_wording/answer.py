@@ -171,12 +171,13 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     failure_lines = answer_failures.write(tables, places)
     capacities = [reader.read(clause.term) for clause in clauses if clause.quantity == CAPACITY]
     required = selection.without([figure for entry in capacities for figure in entry], figures)
+    full = capacity_sentences.describe_full([*figures, *required], tables, regions)
     return Answer(
         question,
         figures,
         verdict.qualify(sentences, heading.not_simulated),
         table,
-        limit.text,
+        f"{bottleneck.AS_WRITTEN}, {limit.text}" if full and limit.text else limit.text,
         [line for line, _ in failure_lines],
         requirement,
         passed,
@@ -206,7 +207,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         brief_failures=[brief for _, brief in failure_lines],
         advice=limit.advice,
         flat_keys=[axis.key for axis in flat],
-        full=capacity_sentences.describe_full([*figures, *required], tables, regions),
+        full=full,
     )
 
 

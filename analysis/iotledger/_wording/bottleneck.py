@@ -24,6 +24,7 @@ from .answer_sentences import Places
 NEAR = 0.7  # utilization from which the terminal names the busiest resource
 MOST_LETTERS = 100  # of the error of a further run
 MULTIPLES = {"double": "twice", "halve": "half"}
+AS_WRITTEN = "at the written load (not at capacity)"  # opens the line in an answer that has one
 TRY_KEYS = "To see which key helps, use run --advice"
 TRY_ONE_KEY = "To see whether a key helps, use sensitivity --vary KEY"  # with real programs
 
