@@ -97,7 +97,9 @@ NAME``, while the other loads stay as written:
 section              NAME                                what is counted
 ===================  ==================================  ===========================================
 ``traffic``          ``telemetry``, or a group's name    published messages
-``keyVerification``  ``key verification``                data that was sent after its key's check
+``keyVerification``  ``key verification``                data that was sent after its key's check;
+                                                         tables name this load ``datasend``, or
+                                                         ``topic-send`` with SSCP, and so can NAME
 ``authentication``   ``authentication``                  authentications
 ``workload``         a round's label                     transactions
 ===================  ==================================  ===========================================

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Protocol, Sequence, TypeVar
 
+from .._base.definitions import OPERATION_LABELS
 from .._base.refusals import Mismatch
 from .._base.text import listed
 from . import planned_nodes
@@ -18,9 +19,9 @@ if TYPE_CHECKING:
     from .. import _core
 
 USE_FIND = "to search for the limit of another key, use iot-ledger find"
-# Other words for all loads of a section, in lower case: what conditions call its flows.
+# Other words for all loads of a section, in lower case.
 ALIASES = {
-    "keyVerification": ("pubcheck", "key verification", "sending data", "sending to a topic"),
+    "keyVerification": ("key verification",),
     "traffic": ("telemetry",),
     "workload": ("fabric", "transaction", "transactions"),
 }
@@ -46,9 +47,12 @@ def select(subject: str, loads: Sequence[AnyLoad]) -> list[AnyLoad]:
     subject = subject.lower()
     if named := [load for load in loads if subject in ("", load.name.lower())]:
         return named
-    return [
-        load for load in loads if subject in (load.section.lower(), *ALIASES.get(load.section, ()))
-    ]
+    return [load for load in loads if subject in _list_aliases(load)]
+
+
+def _list_aliases(load: Load) -> list[str]:
+    label = OPERATION_LABELS.get(load.name, load.name)
+    return [label, load.section.lower(), *ALIASES.get(load.section, ())]
 
 
 def may_be_recorded(subject: str, scenario: _core.Scenario) -> bool:

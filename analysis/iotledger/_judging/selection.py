@@ -93,7 +93,11 @@ def read_entries(
 ) -> tuple[dict[str, list[Figure]], list[list[Figure]]]:
     """Return the figures of each entry of `answer`, and the entries that the answer has."""
     named = {text: reader.read(conditions.parse_term(text)) for text in heading.terms}
-    entries = [entry for entry in named.values() if entry] or _choose(reader, heading, tables)
+    entries: list[list[Figure]] = []
+    for figures in named.values():
+        if new := without(figures, [figure for entry in entries for figure in entry]):
+            entries.append(new)
+    entries = entries or _choose(reader, heading, tables)
     if not any(conditions.parse_term(text).quantity == BATTERY for text in named):
         lives = [
             life for text in OF_BATTERIES if (life := reader.read(conditions.parse_term(text)))
