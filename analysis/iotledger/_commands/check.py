@@ -83,7 +83,6 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     from .._base.points import unquoted
     from .._base.progress import LONG_SECONDS
     from .._base.text import clipped, noun, print_table
-    from .._evaluation import conditions
     from .._runs import speedups
     from .._writing import overview
     from .._writing.shipped import Effort
@@ -113,7 +112,7 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     )
     print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
     heading = read_heading(scenario.to_yaml())
-    if any(conditions.needs_trials(term, scenario) for _, term in conditions.list_asked(heading)):
+    if effort.has_trials:
         print("       and the trials that measure each run's capacity, which the time leaves out")
     if heading.precision:
         print("time:  cannot tell, because the key precision adds runs, up to its budget")

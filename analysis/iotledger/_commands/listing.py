@@ -11,6 +11,8 @@ from .._base.machine import count_cores
 from .arguments import Commands
 from .errors import DONE
 
+TRIALS = " + trials"  # after a time that leaves them out
+
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
@@ -39,6 +41,8 @@ def execute(options: argparse.Namespace) -> int:
         if options.word.lower() in f"{name} {question}".lower():
             runs = str(effort.runs) if effort else ""
             duration = effort.duration(cores) if effort and not effort.is_guess else "unknown"
+            if effort and effort.has_trials:
+                duration += TRIALS
             rows[name] = (name, question, runs, duration)
     if not rows:
         print(f"No shipped scenario has '{options.word}' in its name or question.")
@@ -47,6 +51,8 @@ def execute(options: argparse.Namespace) -> int:
     for subject, names in shipped.by_subject().items():
         if of_subject := [rows[name] for name in names if name in rows]:
             print_table(subject, head, of_subject, head[:2])
+    if any(row[-1].endswith(TRIALS) for row in rows.values()):
+        print("Trials are further runs that measure a capacity. They take most of the time.")
     print(
         f"Times are rough estimates for {cores} {noun(cores, 'cores')}, not measurements.\n"
         "Run one with `iot-ledger run SCENARIO`, or copy it with `iot-ledger init NAME --from "

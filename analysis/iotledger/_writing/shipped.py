@@ -14,6 +14,7 @@ from typing import Any, Callable, NamedTuple, Sequence
 from .._base.heading import read_heading
 from .._base.places import SCENARIOS
 from .._base.points import Point, expand
+from .._evaluation.conditions import asks_for_trials
 
 ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/scripts/parameters.py writes it
 REPORT_SECONDS = 3.0  # CPU time [s] to start the command, merge the tables and write the report
@@ -26,6 +27,7 @@ class Effort(NamedTuple):
     total: float  # CPU time of all runs [s]
     longest: float  # of one run [s]
     is_guess: bool  # whether the load is not known before the run
+    has_trials: bool  # whether trials measure a capacity, which the times leave out
 
     @classmethod
     def of(cls, scenario: Any, points: Sequence[Point]) -> Effort:
@@ -33,7 +35,8 @@ class Effort(NamedTuple):
         costs = [point.cost for point in points]
         times = scenario.repetitions
         is_guess = any(point.is_open_ended for point in points)
-        return cls(len(costs) * times, round(sum(costs) * times, 1), round(max(costs), 1), is_guess)
+        total, longest = round(sum(costs) * times, 1), round(max(costs), 1)
+        return cls(len(costs) * times, total, longest, is_guess, asks_for_trials(scenario))
 
     def duration(self, jobs: int) -> str:
         """How long `run` takes with some runs at a time, to one digit: `20 s`, `3 min`."""
