@@ -79,7 +79,8 @@ def test_retransmissions_that_outlast_the_run_are_no_overload():
     """A fifth of the operations take several seconds, whenever they begin."""
     scenario = authentication(100, "1ms", interval="1s", duration="5s")
 
-    assert not judge({**scenario, "network.link.loss": 0.3}).overload
+    for seed in range(1, 6):
+        assert not judge({**scenario, "network.link.loss": 0.3, "seed": seed}).overload
 
 
 @pytest.mark.long
