@@ -136,14 +136,16 @@ BindOutline(py::module_& module)
            const std::string& load,
            double rate,
            double duration,
-           double start) {
-            return MakeTrialScenario(scenario, load, {rate, duration, start});
+           double start,
+           double longestBurst) {
+            return MakeTrialScenario(scenario, load, {rate, duration, start}, longestBurst);
         },
         py::arg("scenario"),
         py::arg("load"),
         py::arg("rate"),
         py::arg("duration_s"),
-        py::arg("start_s") = 0.0,
+        py::arg("start_s"),
+        py::arg("longest_burst_s"),
         Locked(),
         "The scenario in which one load has a steady rate [1/s]; see trial-scenario.h.");
     module.attr("MOST_RUNS_OF_SWEEP") = MOST_RUNS_OF_SWEEP;

@@ -20,7 +20,10 @@ namespace iotledger
 {
 
 Scenario
-MakeTrialScenario(const Scenario& scenario, const std::string& load, const LoadTrial& trial)
+MakeTrialScenario(const Scenario& scenario,
+                  const std::string& load,
+                  const LoadTrial& trial,
+                  double longestBurst)
 {
     constexpr double SAMPLES = 10; // of utilization during the load
     const std::string source = "the trial of " + load;
@@ -52,6 +55,10 @@ MakeTrialScenario(const Scenario& scenario, const std::string& load, const LoadT
     }
     resolved.Put("name", ScenarioValue::MakeScalar("trial"));
     resolved.PutPath("results.interval", WriteSeconds(std::max(trial.duration / SAMPLES, 1e-3)));
+    if (outline.mqtt && outline.mqtt->rateBurst > longestBurst)
+    {
+        resolved.PutPath("mqtt.rateLimit.burst", WriteSeconds(longestBurst));
+    }
 
     const double end = trial.start + trial.duration;
     for (const auto& [section, seconds] : outline.durations)

@@ -201,6 +201,11 @@ OutlineMqtt(const ScenarioPoint& point)
     if (const auto limits = RateLimitSettings::Read(point).limits)
     {
         mqtt.rateBurst = limits->burst.GetSeconds();
+        for (const double rate : {limits->publishes, limits->deliveries})
+        {
+            // A bucket holds at least one token.
+            mqtt.rateBurst = std::max(mqtt.rateBurst, rate > 0 ? 1 / rate : 0);
+        }
         if (limits->inFlight > 0 && point.GetTexts("mqtt.rateLimit.brokers").empty())
         {
             mqtt.receiveMaximum = limits->inFlight;

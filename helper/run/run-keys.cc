@@ -57,16 +57,23 @@ struct CapacityRow
             Column("outcome", &Row::outcome, "",
                 "measured; over if the load was served at the highest rate tried, so that the "
                 "capacity is only a lower bound; failed if a trial ended with an error; no-rate if "
-                "the load has no rate to raise; or not-asked."),
+                "the load has no rate to raise, or no receiver; or not-asked."),
             Column("capacity", &Row::capacity, "1/s",
                 "Highest rate of successful operations that was sustained. Empty unless the "
                 "outcome is measured or over."),
             Column("kind", &Row::kind, "",
-                "Kind of the resource or queue that was full at this rate, as in load.csv and "
-                "waits.csv. Empty if none was."),
+                "Kind of the resource or queue that was full in the deciding trial, as in load.csv "
+                "and waits.csv. Empty if none was."),
             Column("node", &Row::node, "", "Node that has this resource or queue."),
             Column("detail", &Row::detail, "",
-                "The error of the trial that failed, or why there is no rate to raise."),
+                "The error of the trial that failed, why no trial is possible, or why the capacity "
+                "is 0."),
+            Column("offered", &Row::offered, "1/s",
+                "Rate at which operations arrived in the deciding trial. Empty without a "
+                "capacity."),
+            Column("failed", &Row::failed, "",
+                "Share of these operations that did not succeed, from 0 to 1. Empty without a "
+                "capacity."),
         });
         // clang-format on
     }
@@ -79,6 +86,8 @@ struct CapacityRow
     std::string_view kind;
     std::string_view node;
     std::string_view detail;
+    std::optional<double> offered; //!< [1/s]
+    std::optional<double> failed;
 };
 
 } // namespace

@@ -226,7 +226,8 @@ DeclareTrafficLoads(ScenarioPoint& point)
         }
         if (reach.subscribers[place] == 0 && !point.MayBeIncomplete())
         {
-            load.obstacle = "no subscriber receives its messages";
+            load.obstacle = "no subscriber receives its messages, and only a delivered message is "
+                            "a success";
         }
         load.setTrial = [place, count = group.count](ScenarioValue& resolved,
                                                      const LoadTrial& trial) {
@@ -370,6 +371,23 @@ class TrafficSection : public Section
     {
         const auto& groups = role == "publisher" ? PUBLISHERS : SUBSCRIBERS;
         return {groups + "[].count", groups + "[].name"};
+    }
+
+    /// Warns of an empty list of subscribers, which Expand replaces.
+    std::vector<Diagnostic> Import(ScenarioValue& written) const override
+    {
+        const auto* groups = written.FindPath(SUBSCRIBERS);
+        if (!groups || groups->kind != ScenarioValue::Kind::LIST || !groups->items.empty() ||
+            IsForGateways(written))
+        {
+            return {};
+        }
+        return {Diagnostic::Because(DiagnosticCode::NO_EFFECT,
+                                    FindLocation(written, SUBSCRIBERS),
+                                    SUBSCRIBERS,
+                                    "an empty list has no effect, so one subscriber receives all "
+                                    "topics",
+                                    "to deliver nothing, give it topics that nobody publishes on")};
     }
 
     /// Adds the subscriber that there is by default.

@@ -515,7 +515,7 @@ def test_device_programs_have_no_rate(run, executed, command):
         METERS.replace("PROGRAM", "silent"), "--set", "answer=[capacity]", command=command
     )
 
-    assert code == 0 and "expected a load with a rate to raise, got 'meter'" in said
+    assert code == 0 and "expected a load that trials can measure, got 'meter'" in said
     assert "iot-ledger find" in said and trials(executed) == []
 
 
@@ -525,7 +525,7 @@ def test_recorded_arrivals_are_refused_in_a_condition_before_any_run(run, tmp_pa
 
     _, said, code = run(text, "--require", "capacity > 5")
 
-    assert code == 2 and "a rate to raise" in said and "iot-ledger find" in said
+    assert code == 2 and "its arrivals are recorded" in said and "iot-ledger find" in said
     assert executed == []
 
 

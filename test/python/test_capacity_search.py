@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The search for a capacity, against formulas and long runs."""
 
+from dataclasses import replace
+
 import numpy as np
 import pytest
 
@@ -32,6 +34,10 @@ def make_round(label, operation, count, **more):
         "txNumber": count,
         "rateControl": control,
     } | more
+
+
+def flatten(answer):
+    return " ".join(str(answer).split())
 
 
 def list_loads(keys):
@@ -92,7 +98,7 @@ def test_a_trial_has_its_rate_and_keeps_the_other_loads_and_the_limits():
         }
     )
 
-    trial = _core.make_trial(scenario.core, "telemetry1", 200, 5, start_s=2)
+    trial = _core.make_trial(scenario.core, "telemetry1", 200, 5, start_s=2, longest_burst_s=1)
 
     assert [group.interval_s for group in trial.outline.publishers] == [4 / 200, 3]
     assert trial.outline.durations_s == {"traffic": 5, "keyVerification": 2 + 5}
@@ -113,9 +119,30 @@ def test_earlier_rounds_grow_only_if_a_trial_walks_through_their_state(load, cou
     first = {"function": "ReadAsset", "arguments": ["asset0"], "readOnly": True}
     scenario = il.Scenario.of({**LEDGER, "workload": {"rounds": rounds, "operations.first": first}})
 
-    trial = _core.make_trial(scenario.core, load, 100, 5)
+    trial = _core.make_trial(scenario.core, load, 100, 5, start_s=0, longest_burst_s=1)
 
     assert [load.tx_number for load in trial.outline.rounds] == counts
+
+
+@pytest.mark.parametrize("subscribers, is_ignored", [("[]", True), ("{}", False), ("", False)])
+def test_an_empty_list_of_subscribers_gets_a_warning(tmp_path, subscribers, is_ignored):
+    text = f"traffic:\n  publishers: {{ count: 2 }}\n  subscribers: {subscribers}\n"
+    (tmp_path / "s.yaml").write_text(text, encoding="utf-8")
+
+    _, said, code = call("check", "s.yaml", cwd=tmp_path)
+
+    assert code == 0 and ("an empty list has no effect" in " ".join(said.split())) == is_ignored
+
+
+def test_messages_without_a_subscriber_are_not_said_to_lack_a_rate(tmp_path):
+    text = "traffic: { publishers: { count: 2 }, subscribers: { topics: [nothing] } }"
+    (tmp_path / "s.yaml").write_text(text, encoding="utf-8")
+
+    _, said, code = call("check", "s.yaml", "--set", "require=capacity > 5", cwd=tmp_path)
+
+    said = " ".join(said.split())
+    assert code == 2 and "rate to raise" not in said
+    assert "only a delivered message is a success" in said
 
 
 # Three ways in which a short trial misleads, for a server of 10 operations per second
@@ -135,14 +162,19 @@ def test_a_round_trip_and_a_late_last_block_do_not_lower_the_throughput():
     assert measure_throughput(ends, 2)[0] == pytest.approx(10, rel=0.01)
 
 
-def search(serve, guess):
-    """Returns the result and the trials of a search. A function gives each throughput."""
+def search(serve, guess, describe=lambda rate: {}):
+    """Returns the result and the trials of a search.
+
+    Functions of a trial's rate give its throughput, and further fields of its reading.
+    """
     found = Search(Design(1e-4, 0.0, True), Reading(10, 10, guess, 0.01, 10, busy=1.0))
+    trials = []
     while isinstance(step := found.decide(), Step):
         count, rate = round(step.operations), serve(step.rate)
         reading = Reading(count, round(rate * step.seconds), rate, 0.01, step.seconds, busy=0.5)
-        found.trials.append(Trial(step, reading))
-    return step, found.trials
+        trials.append(Trial(step, replace(reading, **describe(step.rate))))
+        found.record(trials[-1])
+    return step, trials
 
 
 @pytest.mark.parametrize("guess", [0.05, 7, 10, 30, 5000])
@@ -151,6 +183,7 @@ def search(serve, guess):
     [
         pytest.param(lambda rate: min(rate, 10), 10, id="drops"),
         pytest.param(lambda rate: rate if rate <= 10 else 1, 10, id="collapse"),
+        pytest.param(lambda rate: rate if rate <= 10 else 0, 10, id="total collapse"),
         pytest.param(lambda rate: min(rate, 1000 / rate**2), 10, id="decline"),
         pytest.param(lambda rate: 0.8 * min(rate, 10), 8, id="link errors"),
         pytest.param(lambda rate: 0.9 * rate if rate <= 10 else 1, 9, id="errors and collapse"),
@@ -171,7 +204,35 @@ def test_a_design_without_a_limit_gets_a_lower_bound_from_trials_of_bounded_size
 
 
 def test_a_design_in_which_nothing_succeeds_has_no_capacity():
-    assert search(lambda rate: 0, 10)[0].rate == 0
+    result, trials = search(lambda rate: 0, 10)
+
+    assert result.rate == 0 and "no operation succeeds" in result.reason
+    assert len(trials) == 2 and trials[1].step.seconds <= trials[0].step.seconds
+
+
+def test_the_search_ends_early_if_the_other_loads_overload_the_point():
+    result, trials = search(lambda rate: rate, 10, lambda rate: {"is_overloaded": True})
+
+    assert result.rate == 0 and "the other loads overload" in result.reason
+    assert len(trials) == 2 and trials[1].step.seconds <= trials[0].step.seconds
+
+
+@pytest.mark.parametrize("guess", [7, 30, 300])
+def test_an_overload_by_the_load_itself_is_not_blamed_on_the_others(guess):
+    result, _ = search(lambda rate: rate, guess, lambda rate: {"is_overloaded": rate > 10})
+
+    assert 9 <= result.rate <= 10 and not result.reason
+
+
+@pytest.mark.parametrize("guess", [0.05, 7, 30])
+@pytest.mark.parametrize("beyond", [1, 9.5, 10])
+def test_what_was_full_is_from_the_trial_that_gives_the_rate(beyond, guess):
+    result, _ = search(
+        lambda rate: rate if rate <= 10 else beyond, guess, lambda rate: {"node": str(rate)}
+    )
+
+    assert result.trial.sustained == result.rate
+    assert result.trial.reading.node == str(result.trial.step.rate)
 
 
 # With real trials
@@ -220,6 +281,59 @@ def test_another_load_keeps_its_share_of_the_broker(measure):
 
 
 @pytest.mark.long
+def test_the_answer_says_that_another_load_overloads_the_point():
+    groups = [{"name": "ours"}, {"count": 15, "interval": "100ms"}]
+    traffic = {"duration": "5s", "publishers": groups}
+
+    result = il.run({**BROKER, "traffic": traffic, "answer": "capacity of ours"})
+
+    assert result.capacities["capacity"].iloc[0] == 0
+    assert "the other loads overload the point on their own" in flatten(result.answer)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "count, limit",
+    [
+        (5, {"publishes": 10}),
+        (5, {"publishes": 10, "action": "delay", "burst": "30s"}),
+        (5, {"publishes": 10, "burst": "24h"}),
+        (100, {"publishes": 0.5, "action": "delay", "burst": "0s"}),
+        (5, {"deliveries": 50, "burst": "5s"}),
+    ],
+)
+def test_the_first_tokens_of_a_rate_limit_are_no_sustained_throughput(measure, count, limit):
+    traffic = {"duration": "20s", "publishers": {"count": count, "interval": "10s"}}
+
+    found = measure({**FAST, "mqtt.rateLimit": limit, "traffic": traffic}, "telemetry")
+
+    assert 46 <= found.rate <= 50.1
+    assert found.kind == "throttle"
+
+
+@pytest.mark.long
+def test_the_answer_has_the_failures_of_the_deciding_trial():
+    """A timeout of 30 ms allows for one wait of 10 ms, so the server is never saturated."""
+    steps = [
+        {"from": "tag", "to": "server", "size": "96B"},
+        {"from": "server", "time": "10ms", "to": "tag", "size": "32B"},
+    ]
+    section = {"parties": {"tag": 50, "server": 1}, "schemes": {"ours": steps}, "timeout": "30ms"}
+    section |= {"interval": "5s", "duration": "20s"}
+
+    result = il.run(
+        {**FAST, "hosts.server.cores": 1, "authentication": section, "answer": "capacity"}
+    )
+
+    (row,) = result.capacities.itertuples()
+    assert row.failed > 0.1
+    assert row.offered * (1 - row.failed) == pytest.approx(row.capacity, rel=0.05)
+    said = f"{row.offered:.3g} offered per second, of which {100 * row.failed:.3g} % failed"
+    assert said in flatten(result.answer)
+    assert (row.kind == "cpu") == (row.offered * 0.010 >= 0.9)
+
+
+@pytest.mark.long
 def test_a_run_as_written_needs_no_message(measure):
     traffic = {"duration": "1s", "publishers": [{"interval": "1000h"}, {"interval": "1000h"}]}
 
@@ -254,7 +368,7 @@ def test_the_answer_says_that_trials_have_no_faults():
     result = il.run({**BROKER, "traffic": traffic, "faults": faults, "answer": "capacity"})
 
     assert result.capacities["capacity"].item() == pytest.approx(100, rel=0.02)
-    assert "without the scenario's faults" in " ".join(str(result.answer).split())
+    assert "without the scenario's faults" in flatten(result.answer)
 
 
 @pytest.mark.long

@@ -1312,18 +1312,26 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": (
                 "text", "",
                 "measured; over if the load was served at the highest rate tried, so that the capacity is only a "
-                "lower bound; failed if a trial ended with an error; no-rate if the load has no rate to raise; or"
-                " not-asked."),
+                "lower bound; failed if a trial ended with an error; no-rate if the load has no rate to raise, or"
+                " no receiver; or not-asked."),
             "capacity": (
                 "real", "1/s",
                 "Highest rate of successful operations that was sustained. Empty unless the outcome is measured "
                 "or over."),
             "kind": (
                 "text", "",
-                "Kind of the resource or queue that was full at this rate, as in load.csv and waits.csv. Empty if"
-                " none was."),
+                "Kind of the resource or queue that was full in the deciding trial, as in load.csv and waits.csv."
+                " Empty if none was."),
             "node": ("text", "", "Node that has this resource or queue."),
-            "detail": ("text", "", "The error of the trial that failed, or why there is no rate to raise."),
+            "detail": (
+                "text", "",
+                "The error of the trial that failed, why no trial is possible, or why the capacity is 0."),
+            "offered": (
+                "real", "1/s",
+                "Rate at which operations arrived in the deciding trial. Empty without a capacity."),
+            "failed": (
+                "real", "",
+                "Share of these operations that did not succeed, from 0 to 1. Empty without a capacity."),
         },
     },
     "causes": {

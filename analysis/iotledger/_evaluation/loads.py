@@ -93,4 +93,4 @@ def _describe_lack(
 def _describe_obstacles(text: str, loads: Sequence[_core.Load]) -> Mismatch:
     names = ", ".join(load.name for load in loads)
     reasons = dict.fromkeys(load.obstacle for load in loads)
-    return Mismatch("a load with a rate to raise", names, text, "; ".join([*reasons, USE_FIND]))
+    return Mismatch("a load that trials can measure", names, text, "; ".join([*reasons, USE_FIND]))

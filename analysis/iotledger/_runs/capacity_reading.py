@@ -20,6 +20,9 @@ from .._subjects.tables import Tables
 
 # The kinds of waits.csv in which work waits by design, however light the load is.
 BATCHES = ("batch", "gateway batch", "sleep")
+# Those that are full by their utilization alone. Work that arrives in bunches waits for idle ones.
+RESOURCES = tuple(kind for kinds in utilization.FAMILIES.values() for kind in kinds)
+DRAINING = 0.98  # of the time in which a token bucket is not full, if it drains. Our choice.
 
 
 @dataclass(frozen=True)
@@ -37,25 +40,29 @@ class Reading:
     is_overloaded: bool = False  # whether any flow is; judged only if there are other loads
 
 
-def read(tables: Tables, load: _core.Load) -> Reading:
-    """Return what the tables of a single run show of a load."""
+def read(tables: Tables, load: _core.Load, burst: float = 0.0) -> Reading:
+    """Return what the tables of a single run show of a load.
+
+    @param burst [s] of its rate that a rate limit has in its token bucket at the start
+    """
     steps = [_list_operations(tables, load, step) for step in load.steps]
     offered = max(map(len, steps))
-    if not offered:
-        return Reading()
-    begins = pd.concat([step["begin"] for step in steps])
-    first, last = float(begins.min()), float(begins.max())
+    is_overloaded = not load.is_alone and find_overload(tables, 1) is not None
     successes = steps[-1][steps[-1]["is_good"]]
     if successes.empty:
-        return Reading(offered)
+        return Reading(offered, is_overloaded=is_overloaded)
+    begins = pd.concat([step["begin"] for step in steps])
+    first, last = float(begins.min()), float(begins.max())
     ends = np.sort(successes["end"].to_numpy()) - first
     latency = sum(_find_shortest_latency(step) for step in steps)
-    throughput, span = measure_throughput(ends, latency)
     # Until the first success, work may not have reached the bottleneck.
     is_steady = last > first + 2 * ends[0]
     period = (first + ends[0], last) if is_steady else (first, first + ends[-1])
     uses = _find_uses(tables, *period)
     kind, node = _find_full(tables, uses, *period)
+    # The tokens that a drained bucket had at the start have accrued before the first arrival.
+    is_draining = any(use.kind == "throttle" and use.busy >= DRAINING for use in uses)
+    throughput, span = measure_throughput(ends, latency - burst if is_draining else latency)
     return Reading(
         offered,
         len(ends),
@@ -65,7 +72,7 @@ def read(tables: Tables, load: _core.Load) -> Reading:
         max((use.busy for use in uses), default=0.0),
         kind,
         node,
-        not load.is_alone and find_overload(tables, 1) is not None,
+        is_overloaded,
     )
 
 
@@ -145,7 +152,8 @@ def _find_full(
     """
     if uses and uses[0].busy >= utilization.FULL:
         return uses[0].kind, uses[0].node
-    waits = tables.waits[(tables.waits["time_s"] > begin) & ~tables.waits["kind"].isin(BATCHES)]
+    is_queue = ~tables.waits["kind"].isin((*BATCHES, *RESOURCES))
+    waits = tables.waits[is_queue & (tables.waits["time_s"] > begin)]
     # By Little's law, these had at least one waiting item on average, at each of their nodes.
     occupied = waits[waits["waited_s"] >= waits["nodes"] * (end - begin)]
     if len(occupied):

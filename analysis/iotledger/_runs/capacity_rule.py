@@ -11,7 +11,7 @@ waste. Where work fails, the throughput may have collapsed, so further trials en
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from .._subjects.load import FULL
 from .capacity_reading import Reading
@@ -26,6 +26,7 @@ LEVEL = 0.9  # ratio of two throughputs between which there is no collapse
 FAR_DISCOUNT = 0.85  # far above the capacity, a throughput can be too high by 1 / FEWEST_RESPONSES
 MOST_TRIALS = 16
 MOST_FRUITLESS = 6  # trials at falling rates without any sustained success
+CONTROL_OPERATIONS = 4  # of a trial that shows the point almost without the load
 FIRST_RATE = 10.0  # [1/s] if the run as written gives no guess
 HIGHEST_RATE = 1e6  # [1/s] of one sender, whose interval is at least 1 µs
 
@@ -42,6 +43,7 @@ class Step:
 
     rate: float  # [1/s]
     seconds: float
+    is_control: bool = False  # whether it only tells if any lower rate can be sustained
 
     @property
     def operations(self) -> float:
@@ -128,6 +130,11 @@ class Trial:
         return self.offered > MODERATE[1] * self.sustained
 
     @property
+    def failed(self) -> float:
+        """The share of the operations that did not succeed."""
+        return 1 - self.reading.succeeded / self.reading.offered if self.reading.offered else 0.0
+
+    @property
     def is_lossless(self) -> bool:
         """Whether nearly all operations succeeded in the end."""
         return self.reading.succeeded >= SAME * self.reading.offered
@@ -137,9 +144,14 @@ class Trial:
 class Peak:
     """The end of a search."""
 
-    rate: float  # [1/s]
-    is_lower_bound: bool
-    witness: Reading  # of the trial that shows what limits the rate
+    trial: Trial  # that decides
+    is_lower_bound: bool = False
+    reason: str = ""  # why no rate is sustained; empty if one is
+
+    @property
+    def rate(self) -> float:
+        """The capacity [1/s]."""
+        return 0.0 if self.reason else self.trial.sustained
 
 
 @dataclass
@@ -149,6 +161,14 @@ class Search:
     design: Design
     written: Reading  # of the run as written
     trials: list[Trial] = field(default_factory=list)
+    control: Trial | None = None
+
+    def record(self, trial: Trial) -> None:
+        """Add the trial that `decide` has asked for."""
+        if trial.step.is_control:
+            self.control = trial
+        else:
+            self.trials.append(trial)
 
     def decide(self) -> Step | Peak:
         """Return the next trial, or the result."""
@@ -161,17 +181,15 @@ class Search:
         if not self._is_long(last) and not is_over:
             return self._lengthen(last, has_bracket=top > 0)
         if not top:
-            if is_over or len(valid) >= MOST_FRUITLESS:
-                return Peak(0.0, False, last.reading)
-            return self._plan(min(last.step.rate, last.throughput or math.inf) / GROWTH)
+            return self._descend(last, is_over or len(valid) >= MOST_FRUITLESS)
         equals = [trial for trial in valid if trial.merit >= SAME * top]
         if saturated := next(filter(_is_saturated, equals), None):
-            return Peak(saturated.sustained, False, saturated.reading)
+            return Peak(saturated)
         place = valid.index(equals[0])
         below = valid[place - 1] if place else None
         above = valid[place + 1] if place + 1 < len(valid) else None
         if is_over:
-            return Peak(equals[0].sustained, False, (above or equals[0]).reading)
+            return Peak(equals[0])
         return self._enclose(below, equals[0], above)
 
     def _begin(self) -> Step:
@@ -195,6 +213,21 @@ class Search:
                 return higher
         return self._plan(short.step.rate)
 
+    def _descend(self, last: Trial, is_over: bool) -> Step | Peak:
+        """Lower the rate while nothing is sustained, unless a control shows that it is in vain."""
+        if self.control is None:
+            seconds = max(last.step.seconds, CONTROL_OPERATIONS)
+            return _round(Step(CONTROL_OPERATIONS / seconds, seconds, is_control=True))
+        control = self.control.reading
+        if control.is_overloaded:
+            return Peak(self.control, reason="the other loads overload the point on their own")
+        has_succeeded = any(trial.reading.succeeded for trial in (*self.trials, self.control))
+        if control.offered and not has_succeeded:
+            return Peak(self.control, reason="no operation succeeds, even at a light load")
+        if is_over:
+            return Peak(last, reason="not even the lowest rate tried was sustained")
+        return self._plan(min(last.step.rate, last.throughput or math.inf) / GROWTH)
+
     def _enclose(self, below: Trial | None, best: Trial, above: Trial | None) -> Step | Peak:
         """Go on from the trial with the highest throughput, and from its neighbors in rate."""
         # Failures that do not depend on the load, such as link errors, show at a lower rate too.
@@ -207,13 +240,12 @@ class Search:
             # Unless a resource is saturated, the failures may have another cause than overload.
             if gap > RESOLUTION * NEAR and best.reading.busy < FULL:
                 return self._plan(NEAR * best.step.rate)
-            witness = best if best.reading.kind or above is None else above
-            return Peak(best.sustained, False, witness.reading)
+            return Peak(best)
         if above is None:
             return self._climb(best)
         is_level = above.sustained >= LEVEL * best.sustained
         if gap <= RESOLUTION or (is_level and gap <= RESOLUTION * NEAR):
-            return Peak(best.sustained, False, above.reading)
+            return Peak(best)
         factor = min(math.sqrt(gap), NEAR) if is_level else math.sqrt(gap)
         return self._plan(factor * best.step.rate)
 
@@ -228,7 +260,7 @@ class Search:
             rate /= OVERLOAD
         needed = FEWEST_RESPONSES / RESPONSES * self._find_length(lowest)
         if lowest > HIGHEST_RATE or needed > self.design.find_longest(lowest):
-            return Peak(best.sustained, True, Reading())
+            return Peak(best, is_lower_bound=True)
         return self._plan(lowest)
 
     def _plan(self, rate: float) -> Step:
@@ -263,4 +295,4 @@ def _is_saturated(trial: Trial) -> bool:
 
 def _round(step: Step) -> Step:
     """Return a step with three digits, which name its folder."""
-    return Step(float(f"{step.rate:.3g}"), float(f"{step.seconds:.3g}"))
+    return replace(step, rate=float(f"{step.rate:.3g}"), seconds=float(f"{step.seconds:.3g}"))

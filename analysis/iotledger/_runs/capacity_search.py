@@ -30,7 +30,8 @@ from .scenario import Scenario
 
 # Our choice of a trial's least length: times the burst that a rate limit lets pass once, and times
 # the wait for the other loads, if a load cannot start with them.
-BURSTS, STARTS = 30, 5
+BURSTS, STARTS = 15, 5
+LONGEST_BURST = 10.0  # [s] that lengthens a trial; a longer one is cut to fit the trial
 LARGEST_KEPT_RUN = 1_000_000  # [B]; of a larger one, only the scenario and the reading stay
 
 
@@ -53,6 +54,9 @@ class Capacity:
     is_lower_bound: bool  # it kept up with the highest rate tried: "over N"
     kind: str  # of the resource or queue that was full, as `load.NAMES` has it; empty if none
     node: str
+    offered: float = 0.0  # [1/s] in the deciding trial, which also tells what was full
+    failed: float = 0.0  # the share of its operations that did not succeed
+    reason: str = ""  # why the rate is 0
 
 
 def measure(
@@ -102,7 +106,7 @@ class _Measurement:
                 self._running = plan
                 return plan
             self._running = None
-            self._search.trials.append(Trial(self._next, reading or self._read(plan)))
+            self._search.record(Trial(self._next, reading or self._read(self._next, plan)))
             self._next = self._search.decide()
         return None
 
@@ -110,11 +114,21 @@ class _Measurement:
         """Return the result of a search that has ended."""
         peak = self._next
         assert isinstance(peak, Peak)
-        return Capacity(peak.rate, peak.is_lower_bound, peak.witness.kind, peak.witness.node)
+        trial = peak.trial
+        full = ("", "") if peak.is_lower_bound else (trial.reading.kind, trial.reading.node)
+        return Capacity(
+            peak.rate, peak.is_lower_bound, *full, trial.offered, trial.failed, peak.reason
+        )
 
     def _make_scenario(self, step: Step) -> _core.Scenario:
-        core = self._request.scenario.core
-        return _core.make_trial(core, self._load.name, step.rate, step.seconds, self._start)
+        core, name = self._request.scenario.core, self._load.name
+        burst = step.seconds / BURSTS
+        return _core.make_trial(core, name, step.rate, step.seconds, self._start, burst)
+
+    def _find_burst(self, step: Step) -> float:
+        """Return how much of its rate [s] a rate limit lets pass at once in a trial."""
+        mqtt = self._make_scenario(step).outline.mqtt
+        return mqtt.rate_burst_s if mqtt else 0.0
 
     def _make_plan(self, step: Step) -> Plan:
         request = self._request
@@ -128,7 +142,7 @@ class _Measurement:
         count = 10_000 if self._load.name in [load.label for load in outline.rounds] else 10
         steps = (Step(count / 10, 10), Step(count / 5, 10), Step(count / 10, 20))
         base, faster, longer = (effort.expected_seconds(self._make_scenario(s)) for s in steps)
-        burst = outline.mqtt.rate_burst_s if outline.mqtt else 0.0
+        burst = self._find_burst(Step(1, BURSTS * LONGEST_BURST))
         ledger = outline.ledger if self._load.fills_blocks else None
         return Design(
             operation_cost=max((faster - base) / count, effort.EVENT_SECONDS),
@@ -139,11 +153,11 @@ class _Measurement:
             batch_timeout=ledger.batch_timeout_s if ledger else 0.0,
         )
 
-    def _read(self, plan: Plan) -> Reading:
+    def _read(self, step: Step, plan: Plan) -> Reading:
         """Read a finished trial, and store the reading."""
         (task,) = plan.tasks
         folder = Path(task.folder)
-        reading = capacity_reading.read(Tables(folder), self._load)
+        reading = capacity_reading.read(Tables(folder), self._load, self._find_burst(step))
         stored = {"digest": task.digest, "reading": asdict(reading)}
         merge.write_text(plan.out / READING, json.dumps(stored, indent=2) + "\n")
         if sum(file.stat().st_size for file in folder.iterdir()) > LARGEST_KEPT_RUN:

@@ -173,7 +173,14 @@ def _complete(row: Row, found: Capacity | str) -> Row:
         return replace(row, outcome=FAILED, detail=found)
     outcome = OVER if found.is_lower_bound else MEASURED
     return replace(
-        row, outcome=outcome, capacity=float(found.rate), kind=found.kind, node=found.node
+        row,
+        outcome=outcome,
+        capacity=float(found.rate),
+        kind=found.kind,
+        node=found.node,
+        detail=found.reason,
+        offered=float(found.offered),
+        failed=float(found.failed),
     )
 
 

@@ -38,6 +38,8 @@ class Row:
     kind: str = ""
     node: str = ""
     detail: str = ""
+    offered: float | None = None  # [1/s]
+    failed: float | None = None
 
 
 def write(run: Path, rows: Sequence[Row]) -> None:
@@ -67,6 +69,9 @@ def read_capacities(run: Path) -> dict[str, Row]:
             float(row["capacity"]),
             row["kind"],
             row["node"],
+            row["detail"],
+            float(row["offered"]),
+            float(row["failed"]),
         )
         for row in rows
     }

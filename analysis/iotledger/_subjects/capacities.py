@@ -12,7 +12,7 @@ import pandas as pd
 
 from .._base.definitions import CAPACITY, OPERATION_LABELS
 from .._base.quantities import Quantity
-from .._base.text import digits, over, print_table, shortened
+from .._base.text import digits, over, percent, print_table, shortened
 from .._figures.report_page import Section, Table
 from .._store.capacity_table import FAILED, MEASURED, NO_RATE, OVER, TABLE
 from .load import NAMES
@@ -63,7 +63,8 @@ class Capacities(Subject):
             yield Section(
                 "Capacity",
                 "The highest rate of successful operations that a point sustains. Further runs at "
-                "other loads have measured it; all other figures are of the runs as written.",
+                "other loads have measured it, and this table describes the deciding one. All "
+                "other figures are of the runs as written.",
                 tables=[table],
             )
 
@@ -109,7 +110,7 @@ def explain(rows: pd.DataFrame) -> str:
             error = shortened(detail, MOST_LETTERS).rstrip(".")
             return f"a trial failed ({error}); repeat the command to try it again"
         if outcome == NO_RATE:
-            return f"it has no rate to raise ({detail}); use iot-ledger find"
+            return f"no trial can measure it ({detail}); use iot-ledger find"
     return ""
 
 
@@ -143,6 +144,7 @@ def _table(tables: Tables) -> Table:
         rate = digits(float(rows[CAPACITY].mean()))
         if (rows["outcome"] == OVER).any():
             rate = over(rate)
-        cells.append([*tables.values[point], speak(rows), rate, name_full(rows) or NOTHING])
-    head = [*tables.names, "load", "capacity [1/s]", "what was full"]
+        trial = [digits(float(rows["offered"].mean())), percent(float(rows["failed"].mean()))]
+        cells.append([*tables.values[point], speak(rows), rate, *trial, name_full(rows) or NOTHING])
+    head = [*tables.names, "load", "capacity [1/s]", "offered [1/s]", "failed", "what was full"]
     return Table(head, cells, len(tables.keys) + 1)

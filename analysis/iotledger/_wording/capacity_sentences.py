@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
-from typing import Mapping, Sequence
+from typing import Iterator, Mapping, Sequence
+
+import pandas as pd
 
 from .._base.heading import Heading
-from .._base.text import noun
+from .._base.text import digits, noun, percent
 from .._evaluation import evaluator
 from .._evaluation.answer_figures import Figure
 from .._evaluation.conditions import parse_term
@@ -21,24 +23,59 @@ MOST_LETTERS = 40  # of the words for some points
 
 
 def describe_full(figures: Sequence[Figure], tables: Tables, regions: Regions) -> list[str]:
-    """Return a line for each load, with the resource or queue that was full at its capacity."""
+    """Return a line for each load, with what was full and what failed in the deciding trials."""
     by_load = {
         figure.subject: figure for figure in figures if figure.is_capacity and figure.subject
     }
     lines = []
     for load, figure in by_load.items():
         front = f"of {load}: " if figure.label != figure.measure else ""
-        lines.append(front + _describe_load(_group_points(figure, tables), regions))
+        load = figure.quantity.rpartition(".")[0]
+        rows = {point: capacities.measured(tables)[point, load] for point in figure.full}
+        parts = [
+            *_explain_zeros(rows, regions),
+            _describe_load(_group_points(figure, rows, tables), regions),
+            *_describe_failures(rows, regions),
+        ]
+        lines.append(front + "; ".join(parts))
     if lines and any(Heading.of(tables.scenario(point)).has_faults for point in tables.runs):
         lines.append("it was measured without the scenario's faults")
     return lines
 
 
-def _group_points(figure: Figure, tables: Tables) -> dict[str, list[int]]:
+def _explain_zeros(by_point: Mapping[int, pd.DataFrame], regions: Regions) -> Iterator[str]:
+    """Yield each reason for which a measurement gave 0."""
+    by_reason: dict[str, list[int]] = {}
+    for point, rows in by_point.items():
+        for reason in filter(None, rows["detail"].unique()):
+            by_reason.setdefault(reason, []).append(point)
+    for reason, points in by_reason.items():
+        yield f"{reason} {_locate(points, regions)}" if regions.places.axes else reason
+
+
+def _describe_failures(by_point: Mapping[int, pd.DataFrame], regions: Regions) -> Iterator[str]:
+    """Yield the offered rate and the failures of the point at which most failed, if any did."""
+    shares = {
+        point: float(rows["failed"].mean())
+        for point, rows in by_point.items()
+        if rows["failed"].any() and rows["capacity"].any()
+    }
+    if not shares:
+        return
+    worst = max(shares, key=lambda point: shares[point])
+    offered = digits(float(by_point[worst]["offered"].mean()))
+    text = f"reached at {offered} offered per second, of which {percent(shares[worst])} failed"
+    yield f"{regions.where([worst])}, it was {text}" if regions.places.axes else f"it was {text}"
+    if more := len(shares) - 1:
+        yield f"see the report for the failures at {more} more {noun(more, 'points')}"
+
+
+def _group_points(
+    figure: Figure, by_point: Mapping[int, pd.DataFrame], tables: Tables
+) -> dict[str, list[int]]:
     """Return the points by what was full. The nodes of one role are named together."""
     alike: dict[tuple[str, str], list[int]] = {}
-    for point in figure.full:
-        rows = capacities.measured(tables)[point, figure.quantity.rpartition(".")[0]]
+    for point, rows in by_point.items():
         kind, node = capacities.find_full(rows)
         alike.setdefault((kind, capacities.find_role(tables, rows) or node), []).append(point)
     groups = {}
