@@ -11,15 +11,18 @@ import pytest
 import iotledger as il
 from in_process import call
 from iotledger import _core
+from iotledger._judging.overload import find_overload
 from iotledger._runs import capacity_search, sweeps, variants
 from iotledger._runs.capacity_reading import Reading, measure_throughput
 from iotledger._runs.capacity_rule import MOST_OPERATIONS, Design, Search, Step, Trial
+from iotledger._subjects.tables import Tables
 from iotledger.reproduce import capacity, capacity_designs
 
 pytestmark = pytest.mark.usefixtures("one_fork_server")
 
 FAST = {"network.fidelity": "message"}
 BROKER = {**FAST, "mqtt": {"packetCost": "10ms", "keepAlive": "0s"}}  # 100 messages per second
+SHARED = {"is_alone": False}
 LEDGER = {
     **FAST,
     "fabric": {"organizations": 1, "orderers": 1, "BatchSize": {"MaxMessageCount": 10}},
@@ -48,12 +51,12 @@ def list_loads(keys):
 def measure(tmp_path):
     """Runs a scenario as written, and returns the capacity of one of its loads."""
 
-    def of_load(keys, load):
+    def of_load(keys, load, name="out"):
         scenario = il.Scenario.of(keys)
-        plan = variants.make_plan(scenario, tmp_path / "written", [1])
+        plan = variants.make_plan(scenario, tmp_path / name / "written", [1])
         variants.make_runs([plan], 1, None)
         written = plan.out / plan.points[0].folder / "run1"
-        request = capacity_search.Request(scenario, load, 1, tmp_path / "trials", written)
+        request = capacity_search.Request(scenario, load, 1, tmp_path / name / "trials", written)
         return capacity_search.measure([request])[0]
 
     return of_load
@@ -211,7 +214,7 @@ def test_a_design_in_which_nothing_succeeds_has_no_capacity():
 
 
 def test_the_search_ends_early_if_the_other_loads_overload_the_point():
-    result, trials = search(lambda rate: rate, 10, lambda rate: {"is_overloaded": True})
+    result, trials = search(lambda rate: rate, 10, lambda rate: SHARED | {"is_overloaded": True})
 
     assert result.rate == 0 and "the other loads overload" in result.reason
     assert len(trials) == 2 and trials[1].step.seconds <= trials[0].step.seconds
@@ -219,7 +222,7 @@ def test_the_search_ends_early_if_the_other_loads_overload_the_point():
 
 @pytest.mark.parametrize("guess", [7, 30, 300])
 def test_an_overload_by_the_load_itself_is_not_blamed_on_the_others(guess):
-    result, _ = search(lambda rate: rate, guess, lambda rate: {"is_overloaded": rate > 10})
+    result, _ = search(lambda rate: rate, guess, lambda rate: SHARED | {"is_overloaded": rate > 10})
 
     assert 9 <= result.rate <= 10 and not result.reason
 
@@ -235,7 +238,115 @@ def test_what_was_full_is_from_the_trial_that_gives_the_rate(beyond, guess):
     assert result.trial.reading.node == str(result.trial.step.rate)
 
 
+@pytest.mark.parametrize("guess", [1, 10, 100])
+@pytest.mark.parametrize(
+    "serve, find_excess",
+    [
+        pytest.param(
+            lambda rate: min(rate, 0.95 * rate + 0.5),
+            lambda rate: rate / 10 - 1,
+            id="one slow sender",
+        ),
+        pytest.param(
+            lambda rate: min(rate, 5 + rate / 2),
+            lambda rate: rate / (5 + rate / 2) - 1,
+            id="batching",
+        ),
+        pytest.param(lambda rate: min(rate, 20), lambda rate: 100, id="collapse in the long run"),
+    ],
+)
+def test_a_throughput_that_takes_an_overload_is_not_the_capacity(serve, find_excess, guess):
+    def describe(rate):
+        return {"is_overloaded": True, "excess": find_excess(rate)} if rate > 10 else {}
+
+    result, _ = search(serve, guess, describe)
+
+    assert 9 <= result.rate <= 11.2 and not result.is_lower_bound
+
+
+def test_successes_that_cease_early_are_not_sustained():
+    """Above 10 per second, the first operations are served at 15 per second, and then none."""
+    result, _ = search(
+        lambda rate: min(rate, 15),
+        20,
+        lambda rate: {"span": 0.2, "succeeded": 3} if rate > 10 else {},
+    )
+
+    assert 9 <= result.rate <= 10
+
+
 # With real trials
+
+
+@pytest.mark.long
+def test_the_slowest_publisher_limits_its_group(measure):
+    """A message of 1 KB takes about 1,090 B on the link."""
+    links = [{"nodes": "publisher1", "rate": "100kbps"}]
+    traffic = {"duration": "10s", "publishers": {"count": 20, "interval": "2s", "payload": "1KB"}}
+
+    found = measure({**FAST, "network.links": links, "traffic": traffic}, "telemetry")
+
+    assert found.rate == pytest.approx(20 * 100e3 / 8 / 1090, rel=0.1)
+    assert (found.kind, found.node) == ("sending", "publisher1")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "network, count, payload",
+    [
+        pytest.param(
+            {"fidelity": "message", "links": [{"nodes": "subscriber*", "rate": "1Mbps"}]},
+            10,
+            "16B",
+            id="queued messages share segments",
+        ),
+        pytest.param(
+            {"link": {"rate": "10Mbps", "delay": "50ms", "loss": 0.02}},
+            1,
+            "1KB",
+            id="slow start outruns the losses",
+        ),
+    ],
+)
+def test_long_runs_agree_where_a_short_overload_serves_more(
+    measure, tmp_path, network, count, payload
+):
+    def make_keys(rate):
+        publishers = {"count": count, "payload": payload, "interval": f"{count / rate:.9f}s"}
+        seconds = min(round(20_000 / rate), 100)
+        return {
+            "network": network,
+            "traffic": {"duration": f"{seconds}s", "publishers": publishers},
+        }
+
+    found = measure(make_keys(count), "telemetry")
+
+    for share in (0.8, 1.3):
+        il.run(make_keys(share * found.rate), out=tmp_path / str(share))
+        assert (find_overload(Tables(tmp_path / str(share)), 1) is not None) == (share > 1)
+
+
+@pytest.mark.long
+def test_an_overloaded_earlier_round_does_not_lower_the_capacity(measure):
+    flood = {"rateControl": {"type": "fixed-rate", "opts": {"tps": 900}}}
+    rounds = [make_round("create", "CreateAsset", 900), make_round("read", "first", 20)]
+    first = {"function": "ReadAsset", "arguments": ["asset0"], "readOnly": True}
+    keys = {**LEDGER, "workload": {"operations.first": first}}
+
+    calm = measure({**keys, "workload.rounds": rounds}, "read", "calm")
+    flooded = measure({**keys, "workload.rounds": [rounds[0] | flood, rounds[1]]}, "read")
+
+    assert flooded.rate >= 0.9 * calm.rate
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("arrivals", ["periodic", "poisson"])
+def test_the_answer_says_that_trials_replace_random_arrivals(arrivals):
+    traffic = {"duration": "5s", "publishers": {"interval": "100ms", "arrivals": arrivals}}
+
+    result = il.run({**BROKER, "traffic": traffic, "answer": "capacity"})
+
+    assert ("for periodic arrivals" in flatten(result.answer)) == (arrivals == "poisson")
 
 
 @pytest.mark.long

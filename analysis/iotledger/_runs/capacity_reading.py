@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Sequence
 
 import numpy as np
@@ -14,7 +14,8 @@ from numpy.typing import NDArray
 
 from .. import _core
 from .._base.described import Cause
-from .._judging.overload import find_overload
+from .._judging.overload import Overload, find_overload
+from .._subjects import flows
 from .._subjects import load as utilization
 from .._subjects.tables import Tables
 
@@ -37,7 +38,9 @@ class Reading:
     busy: float = 0.0  # the highest utilization of a resource
     kind: str = ""  # of the resource or queue that was full, if any
     node: str = ""
-    is_overloaded: bool = False  # whether any flow is; judged only if there are other loads
+    is_overloaded: bool = False  # while the load ran, by the rule of `find_overload`
+    excess: float = 0.0  # then offered over served, minus 1, for what is overloaded
+    is_alone: bool = True  # whether there are no other loads
 
 
 def read(tables: Tables, load: _core.Load, burst: float = 0.0) -> Reading:
@@ -47,10 +50,16 @@ def read(tables: Tables, load: _core.Load, burst: float = 0.0) -> Reading:
     """
     steps = [_list_operations(tables, load, step) for step in load.steps]
     offered = max(map(len, steps))
-    is_overloaded = not load.is_alone and find_overload(tables, 1) is not None
+    overload = _find_overload(tables, load)
+    judged = Reading(
+        offered,
+        is_overloaded=overload is not None,
+        excess=float(np.nan_to_num(overload.excess)) if overload else 0.0,
+        is_alone=load.is_alone,
+    )
     successes = steps[-1][steps[-1]["is_good"]]
     if successes.empty:
-        return Reading(offered, is_overloaded=is_overloaded)
+        return judged
     begins = pd.concat([step["begin"] for step in steps])
     first, last = float(begins.min()), float(begins.max())
     ends = np.sort(successes["end"].to_numpy()) - first
@@ -63,16 +72,15 @@ def read(tables: Tables, load: _core.Load, burst: float = 0.0) -> Reading:
     # The tokens that a drained bucket had at the start have accrued before the first arrival.
     is_draining = any(use.kind == "throttle" and use.busy >= DRAINING for use in uses)
     throughput, span = measure_throughput(ends, latency - burst if is_draining else latency)
-    return Reading(
-        offered,
-        len(ends),
-        throughput,
-        float(ends[0]),
-        span,
-        max((use.busy for use in uses), default=0.0),
-        kind,
-        node,
-        is_overloaded,
+    return replace(
+        judged,
+        succeeded=len(ends),
+        throughput=throughput,
+        response=float(ends[0]),
+        span=span,
+        busy=max((use.busy for use in uses), default=0.0),
+        kind=kind,
+        node=node,
     )
 
 
@@ -101,6 +109,21 @@ def find_start(tables: Tables, load: _core.Load, others: Sequence[_core.Load]) -
     known = [first for first in by_section.values() if first.steps]
     operations = [_list_operations(tables, first, first.steps[0]) for first in known]
     return max((float(rows["begin"].min()) for rows in operations if len(rows)), default=0.0)
+
+
+def _find_overload(tables: Tables, load: _core.Load) -> Overload | None:
+    """Return the overload of a run. That of an earlier round, or of gossip, is no load's own."""
+    overload = find_overload(tables, 1)
+    if overload is None or not load.is_alone:
+        return overload
+    own = {
+        flow.name
+        for flow in flows.of(tables)
+        if flow.activity.name == load.table
+        and (not flow.activity.group or flow.group in load.steps)
+    }
+    is_own = not own.isdisjoint(overload.flows) if overload.flows else not np.isnan(overload.excess)
+    return overload if is_own else None
 
 
 def _list_operations(tables: Tables, load: _core.Load, step: str) -> pd.DataFrame:

@@ -3,15 +3,20 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Chooses the rate and length of each trial of a load, and ends the search for its capacity.
 
-The search looks for the peak of the throughput over the offered rate. One trial suffices if it is
-moderately overloaded and loses nothing, since its bottleneck then works without a pause and without
-waste. Where work fails, the throughput may have collapsed, so further trials enclose the peak.
+The search first estimates the peak of the throughput over the offered rate. One trial suffices if it
+is moderately overloaded and loses nothing, since its bottleneck then works without a pause and
+without waste. Where work fails, the throughput may have collapsed, so further trials enclose the peak.
+
+An overload can serve more than is sustained: fast senders outrun a slow one, and queued messages
+share packets. So a check a little below the estimate must show no overload. If it does, further
+checks enclose the highest rate without one.
 """
 
 from __future__ import annotations
 
 import math
 from dataclasses import dataclass, field, replace
+from enum import Enum, auto
 
 from .._subjects.load import FULL
 from .capacity_reading import Reading
@@ -23,8 +28,11 @@ NEAR = 1.15  # times the expected capacity, if failures may make the throughput 
 RESOLUTION = 1.08  # ratio of two rates between which no further trial is made
 SAME = 0.97  # ratio of two throughputs that count as equal
 LEVEL = 0.9  # ratio of two throughputs between which there is no collapse
+LASTING = 1 / 3  # of a trial's length, before which only successes that cease are half done
 FAR_DISCOUNT = 0.85  # far above the capacity, a throughput can be too high by 1 / FEWEST_RESPONSES
-MOST_TRIALS = 16
+CHECKED = 0.9  # times the estimate: the rate of a check
+CHECK_LENGTH = 2  # times the length of another trial, if that is cheap
+MOST_TRIALS, MOST_CHECKS = 16, 10
 MOST_FRUITLESS = 6  # trials at falling rates without any sustained success
 CONTROL_OPERATIONS = 4  # of a trial that shows the point almost without the load
 FIRST_RATE = 10.0  # [1/s] if the run as written gives no guess
@@ -36,6 +44,16 @@ FEWEST_OPERATIONS, AMPLE_OPERATIONS, MOST_OPERATIONS = 100, 2000, 300_000
 CHEAP_SECONDS, MOST_SECONDS = 0.4, 20.0  # estimated CPU time of a trial's load
 GROWTH = 4  # times the operations of the last trial, at most, while the rate climbs
 
+UNSUSTAINED = "not even the lowest rate tried was sustained"
+
+
+class Purpose(Enum):
+    """What a trial is for."""
+
+    ESTIMATE = auto()  # the peak of the throughput
+    CONTROL = auto()  # whether the point works almost without the load
+    CHECK = auto()  # whether a rate overloads the point
+
 
 @dataclass(frozen=True)
 class Step:
@@ -43,7 +61,7 @@ class Step:
 
     rate: float  # [1/s]
     seconds: float
-    is_control: bool = False  # whether it only tells if any lower rate can be sustained
+    purpose: Purpose = Purpose.ESTIMATE
 
     @property
     def operations(self) -> float:
@@ -70,12 +88,15 @@ class Design:
         filling = min(response, before)  # a block that is cut by its size in bytes fills sooner
         return response - filling + filling * after / before
 
-    def find_shortest(self, rate: float) -> float:
-        """Return the length [s] of a trial that has enough operations, and more if it is cheap."""
+    def find_shortest(self, rate: float, effort: float = 1.0) -> float:
+        """Return the length [s] of a trial that has enough operations, and more if it is cheap.
+
+        @param effort by which the length of a cheap trial is multiplied
+        """
         # Beside other loads, the search has to tell a slight overload from chance.
         budget = CHEAP_SECONDS if self.is_alone else GROWTH * CHEAP_SECONDS
         cheap = min(budget / self._cost(rate), AMPLE_OPERATIONS / rate)
-        return max(cheap, self._fewest / rate)
+        return max(effort * cheap, self._fewest / rate)
 
     def find_longest(self, rate: float) -> float:
         """Return the length [s] that bounds a trial's time and memory."""
@@ -110,14 +131,17 @@ class Trial:
         """The rate of successes [1/s]."""
         reading = self.reading
         # Successes that ceased too soon to show a rate count over the whole trial.
-        if reading.span < min(FEWEST_RESPONSES * reading.response, self.step.seconds / 3):
+        if reading.span < min(FEWEST_RESPONSES * reading.response, LASTING * self.step.seconds):
             return reading.succeeded / self.step.seconds
         return min(reading.throughput, self.offered)
 
     @property
     def sustained(self) -> float:
-        """The throughput, unless it came at the expense of other loads [1/s]."""
-        return 0.0 if self.reading.is_overloaded else self.throughput
+        """The throughput, unless it ceased early or came at the expense of other loads [1/s]."""
+        reading = self.reading
+        has_ceased = reading.span < LASTING * self.step.seconds
+        is_unfair = reading.is_overloaded and not reading.is_alone
+        return 0.0 if has_ceased or is_unfair else self.throughput
 
     @property
     def merit(self) -> float:
@@ -133,6 +157,12 @@ class Trial:
     def failed(self) -> float:
         """The share of the operations that did not succeed."""
         return 1 - self.reading.succeeded / self.reading.offered if self.reading.offered else 0.0
+
+    @property
+    def keeps_up(self) -> bool:
+        """Whether it shows no overload, and its successes took no longer than their arrivals."""
+        is_in_time = RESOLUTION * self.sustained * self.step.seconds > self.reading.succeeded
+        return is_in_time and not self.reading.is_overloaded
 
     @property
     def is_lossless(self) -> bool:
@@ -162,16 +192,51 @@ class Search:
     written: Reading  # of the run as written
     trials: list[Trial] = field(default_factory=list)
     control: Trial | None = None
+    checks: list[Trial] = field(default_factory=list)
 
     def record(self, trial: Trial) -> None:
         """Add the trial that `decide` has asked for."""
-        if trial.step.is_control:
+        if trial.step.purpose is Purpose.CONTROL:
             self.control = trial
+        elif trial.step.purpose is Purpose.CHECK:
+            self.checks.append(trial)
         else:
             self.trials.append(trial)
 
     def decide(self) -> Step | Peak:
         """Return the next trial, or the result."""
+        estimate = self._estimate()
+        if isinstance(estimate, Step) or estimate.is_lower_bound or not estimate.rate:
+            return estimate
+        return self._confirm(estimate)
+
+    def _confirm(self, estimate: Peak) -> Step | Peak:
+        """Accept an estimate whose check passes, or else find the highest rate that passes."""
+        if not self.checks:
+            return self._plan_check(CHECKED * estimate.rate)
+        # Each check lies between the last one that passed and the last one that did not.
+        passed = [check for check in self.checks if check.keeps_up]
+        behind = [check for check in self.checks if not check.keeps_up]
+        if not behind:
+            return estimate
+        above = behind[-1]
+        is_over = len(self.checks) >= MOST_CHECKS
+        if not passed:
+            if is_over:
+                return Peak(above, reason=UNSUSTAINED)
+            served = above.step.rate / min(1 + above.reading.excess, GROWTH)
+            return self._plan_check(CHECKED * served)
+        gap = above.step.rate / passed[-1].step.rate
+        if is_over or gap <= RESOLUTION:
+            return Peak(max(passed, key=lambda check: check.sustained))
+        return self._plan_check(math.sqrt(gap) * passed[-1].step.rate)
+
+    def _plan_check(self, rate: float) -> Step:
+        seconds = max(self._find_length(rate), self.design.find_shortest(rate, CHECK_LENGTH))
+        return _round(Step(rate, min(seconds, self.design.find_longest(rate)), Purpose.CHECK))
+
+    def _estimate(self) -> Step | Peak:
+        """Return the next trial in the search for the peak of the throughput, or that peak."""
         if not self.trials:
             return self._begin()
         last = self.trials[-1]
@@ -215,17 +280,20 @@ class Search:
 
     def _descend(self, last: Trial, is_over: bool) -> Step | Peak:
         """Lower the rate while nothing is sustained, unless a control shows that it is in vain."""
+        # Successes that have ceased still show how fast they were served.
+        if last.reading.is_alone and last.throughput and not is_over:
+            return self._plan(min(last.step.rate / OVERLOAD, CHECKED * last.throughput))
         if self.control is None:
             seconds = max(last.step.seconds, CONTROL_OPERATIONS)
-            return _round(Step(CONTROL_OPERATIONS / seconds, seconds, is_control=True))
+            return _round(Step(CONTROL_OPERATIONS / seconds, seconds, Purpose.CONTROL))
         control = self.control.reading
-        if control.is_overloaded:
+        if control.is_overloaded and not control.is_alone:
             return Peak(self.control, reason="the other loads overload the point on their own")
         has_succeeded = any(trial.reading.succeeded for trial in (*self.trials, self.control))
         if control.offered and not has_succeeded:
             return Peak(self.control, reason="no operation succeeds, even at a light load")
         if is_over:
-            return Peak(last, reason="not even the lowest rate tried was sustained")
+            return Peak(last, reason=UNSUSTAINED)
         return self._plan(min(last.step.rate, last.throughput or math.inf) / GROWTH)
 
     def _enclose(self, below: Trial | None, best: Trial, above: Trial | None) -> Step | Peak:
@@ -251,6 +319,8 @@ class Search:
 
     def _climb(self, best: Trial) -> Step | Peak:
         """Raise the rate after a trial that kept up, as far as a trial's size allows."""
+        if best.reading.is_overloaded:  # such as one slow sender, which the total hardly shows
+            return Peak(best)
         lowest = OVERLOAD * best.step.rate
         rate = min(lowest / max(best.reading.busy, 1e-3), HIGHEST_RATE)
         most = max(GROWTH * best.step.operations, RESPONSES * self.design.batch)

@@ -14,7 +14,7 @@ from .._base.text import digits, noun, percent
 from .._evaluation import evaluator
 from .._evaluation.answer_figures import Figure
 from .._evaluation.conditions import parse_term
-from .._subjects import capacities
+from .._subjects import capacities, flows
 from .._subjects.tables import Tables
 from .answer_sentences import MOST_NAMED
 from .regions import Regions
@@ -38,9 +38,20 @@ def describe_full(figures: Sequence[Figure], tables: Tables, regions: Regions) -
             *_describe_failures(rows, regions),
         ]
         lines.append(front + "; ".join(parts))
+    if lines and _has_irregular_arrivals(tables):
+        lines.append("it is for periodic arrivals; irregular ones may reach less")
     if lines and any(Heading.of(tables.scenario(point)).has_faults for point in tables.runs):
         lines.append("it was measured without the scenario's faults")
     return lines
+
+
+def _has_irregular_arrivals(tables: Tables) -> bool:
+    """Return whether any flow is written with arrivals that are less even than those of a trial."""
+    return any(
+        flows.patterns(tables, flow, point) & {flows.RANDOM, flows.IRREGULAR}
+        for flow in flows.of(tables)
+        for point in tables.runs
+    )
 
 
 def _explain_zeros(by_point: Mapping[int, pd.DataFrame], regions: Regions) -> Iterator[str]:
