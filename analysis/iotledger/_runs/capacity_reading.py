@@ -116,13 +116,15 @@ def _find_overload(tables: Tables, load: _core.Load) -> Overload | None:
     overload = find_overload(tables, 1)
     if overload is None or not load.is_alone:
         return overload
-    own = {
+    names = {
         flow.name
         for flow in flows.of(tables)
         if flow.activity.name == load.table
         and (not flow.activity.group or flow.group in load.steps)
     }
-    is_own = not own.isdisjoint(overload.flows) if overload.flows else not np.isnan(overload.excess)
+    is_own = (
+        not names.isdisjoint(overload.flows) if overload.flows else not np.isnan(overload.excess)
+    )
     return overload if is_own else None
 
 

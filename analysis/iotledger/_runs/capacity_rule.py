@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Chooses the rate and length of each trial of a load, and ends the search for its capacity.
 
-The search first estimates the peak of the throughput over the offered rate. One trial suffices if it
-is moderately overloaded and loses nothing, since its bottleneck then works without a pause and
-without waste. Where work fails, the throughput may have collapsed, so further trials enclose the peak.
+The search first estimates the peak of the throughput over the offered rate. One trial suffices if
+it is moderately overloaded and loses nothing, since its bottleneck then works without a pause and
+without waste. Where work fails, the throughput may have collapsed, so more trials enclose the peak.
 
 An overload can serve more than is sustained: fast senders outrun a slow one, and queued messages
 share packets. So a check a little below the estimate must show no overload. If it does, further
