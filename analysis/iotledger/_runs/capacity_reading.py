@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Sequence
 
 import numpy as np
@@ -14,12 +14,16 @@ from numpy.typing import NDArray
 
 from .. import _core
 from .._base.described import Cause
-from .._judging.overload import find_overload
+from .._judging.overload import Overload, find_overload
+from .._subjects import flows
 from .._subjects import load as utilization
 from .._subjects.tables import Tables
 
 # The kinds of waits.csv in which work waits by design, however light the load is.
 BATCHES = ("batch", "gateway batch", "sleep")
+# Those that are full by their utilization alone. Work that arrives in bunches waits for idle ones.
+RESOURCES = tuple(kind for kinds in utilization.FAMILIES.values() for kind in kinds)
+DRAINING = 0.98  # of the time in which a token bucket is not full, if it drains. Our choice.
 
 
 @dataclass(frozen=True)
@@ -34,38 +38,49 @@ class Reading:
     busy: float = 0.0  # the highest utilization of a resource
     kind: str = ""  # of the resource or queue that was full, if any
     node: str = ""
-    is_overloaded: bool = False  # whether any flow is; judged only if there are other loads
+    is_overloaded: bool = False  # while the load ran, by the rule of `find_overload`
+    excess: float = 0.0  # then offered over served, minus 1, for what is overloaded
+    is_alone: bool = True  # whether there are no other loads
 
 
-def read(tables: Tables, load: _core.Load) -> Reading:
-    """Return what the tables of a single run show of a load."""
+def read(tables: Tables, load: _core.Load, burst: float = 0.0) -> Reading:
+    """Return what the tables of a single run show of a load.
+
+    @param burst [s] of its rate that a rate limit has in its token bucket at the start
+    """
     steps = [_list_operations(tables, load, step) for step in load.steps]
     offered = max(map(len, steps))
-    if not offered:
-        return Reading()
-    begins = pd.concat([step["begin"] for step in steps])
-    first, last = float(begins.min()), float(begins.max())
+    overload = _find_overload(tables, load)
+    judged = Reading(
+        offered,
+        is_overloaded=overload is not None,
+        excess=float(np.nan_to_num(overload.excess)) if overload else 0.0,
+        is_alone=load.is_alone,
+    )
     successes = steps[-1][steps[-1]["is_good"]]
     if successes.empty:
-        return Reading(offered)
+        return judged
+    begins = pd.concat([step["begin"] for step in steps])
+    first, last = float(begins.min()), float(begins.max())
     ends = np.sort(successes["end"].to_numpy()) - first
     latency = sum(_find_shortest_latency(step) for step in steps)
-    throughput, span = measure_throughput(ends, latency)
     # Until the first success, work may not have reached the bottleneck.
     is_steady = last > first + 2 * ends[0]
     period = (first + ends[0], last) if is_steady else (first, first + ends[-1])
     uses = _find_uses(tables, *period)
     kind, node = _find_full(tables, uses, *period)
-    return Reading(
-        offered,
-        len(ends),
-        throughput,
-        float(ends[0]),
-        span,
-        max((use.busy for use in uses), default=0.0),
-        kind,
-        node,
-        not load.is_alone and find_overload(tables, 1) is not None,
+    # The tokens that a drained bucket had at the start have accrued before the first arrival.
+    is_draining = any(use.kind == "throttle" and use.busy >= DRAINING for use in uses)
+    throughput, span = measure_throughput(ends, latency - burst if is_draining else latency)
+    return replace(
+        judged,
+        succeeded=len(ends),
+        throughput=throughput,
+        response=float(ends[0]),
+        span=span,
+        busy=max((use.busy for use in uses), default=0.0),
+        kind=kind,
+        node=node,
     )
 
 
@@ -94,6 +109,23 @@ def find_start(tables: Tables, load: _core.Load, others: Sequence[_core.Load]) -
     known = [first for first in by_section.values() if first.steps]
     operations = [_list_operations(tables, first, first.steps[0]) for first in known]
     return max((float(rows["begin"].min()) for rows in operations if len(rows)), default=0.0)
+
+
+def _find_overload(tables: Tables, load: _core.Load) -> Overload | None:
+    """Return the overload of a run. That of an earlier round, or of gossip, is no load's own."""
+    overload = find_overload(tables, 1)
+    if overload is None or not load.is_alone:
+        return overload
+    names = {
+        flow.name
+        for flow in flows.of(tables)
+        if flow.activity.name == load.table
+        and (not flow.activity.group or flow.group in load.steps)
+    }
+    is_own = (
+        not names.isdisjoint(overload.flows) if overload.flows else not np.isnan(overload.excess)
+    )
+    return overload if is_own else None
 
 
 def _list_operations(tables: Tables, load: _core.Load, step: str) -> pd.DataFrame:
@@ -145,7 +177,8 @@ def _find_full(
     """
     if uses and uses[0].busy >= utilization.FULL:
         return uses[0].kind, uses[0].node
-    waits = tables.waits[(tables.waits["time_s"] > begin) & ~tables.waits["kind"].isin(BATCHES)]
+    is_queue = ~tables.waits["kind"].isin((*BATCHES, *RESOURCES))
+    waits = tables.waits[is_queue & (tables.waits["time_s"] > begin)]
     # By Little's law, these had at least one waiting item on average, at each of their nodes.
     occupied = waits[waits["waited_s"] >= waits["nodes"] * (end - begin)]
     if len(occupied):
