@@ -17,7 +17,7 @@ from .._subjects import flows, load, periods, steady
 from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables, once
 from . import stability
-from .flow_balance import Balance, Curve, find_chance, weigh
+from .flow_balance import SMALLEST_EXCESS, Balance, Curve, find_chance, weigh
 from .intervals import BATCHES
 from .stability import Spans
 
@@ -39,6 +39,8 @@ def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
     if not stability.is_sustained(tables, flow, point):
         return None
     every = flows.operations(tables, flow, point)
+    if every.is_good.all() and np.ptp(every.latencies) < SMALLEST_EXCESS * np.ptp(every.begins) / 2:
+        return None  # no wait has grown enough, as in most runs
     copies = len(every) / flows.count_messages(tables, flow, point)
     long_run = stability.find_long_run_rate(tables, flow, point) * copies
     found = [_weigh_part(tables, flow, point, every, long_run, 1)]
@@ -228,9 +230,13 @@ def weigh_work(tables: Tables, flow: Flow, point: int) -> Iterator[tuple[str, Ba
 
     This weighs a whole run as one batch, for a round that has too few blocks for `weigh_flow`.
     """
+    operations = flows.operations(tables, flow, point)
+    messages = flows.count_messages(tables, flow, point)
+    longest = operations.latencies[operations.is_good].max(initial=0.0)
+    if longest < np.ptp(operations.begins) * find_chance(messages) and operations.is_good.all():
+        return  # the work has ended with the load
     times = flow.activity.periods(tables)
     times = times[(times["point"] == point) & (times["flow"] == flow.group)].set_index("run")
-    messages = flows.count_messages(tables, flow, point)
     duration, _ = periods.load_of(tables, point, flow.activity.senders(tables, flow.group))
     sending = np.fmin(times["last"] - times["first"], duration).sum()
     seconds = max(sending, messages / stability.find_long_run_rate(tables, flow, point))
