@@ -439,7 +439,7 @@ def test_the_answer_has_the_failures_of_the_deciding_trial():
     (row,) = result.capacities.itertuples()
     assert row.failed > 0.1
     assert row.offered * (1 - row.failed) == pytest.approx(row.capacity, rel=0.05)
-    said = f"{row.offered:.3g} offered per second, of which {100 * row.failed:.3g} % failed"
+    said = f"{row.offered:#.3g} offered per second, of which {100 * row.failed:.3g} % failed"
     assert said in flatten(result.answer)
     assert (row.kind == "cpu") == (row.offered * 0.010 >= 0.9)
 
