@@ -445,6 +445,20 @@ def test_the_answer_has_the_failures_of_the_deciding_trial():
 
 
 @pytest.mark.long
+def test_the_answer_says_that_no_operation_succeeds():
+    steps = [
+        {"from": "tag", "to": "server", "size": "32B"},
+        {"from": "server", "to": "tag", "size": "32B"},
+    ]
+    section = {"parties": {"tag": 5, "server": 1}, "schemes": {"ours": steps}, "timeout": "1ms"}
+
+    result = il.run({**FAST, "authentication": section | {"interval": "1s"}, "answer": "capacity"})
+
+    assert result.capacities["capacity"].item() == 0
+    assert "no operation succeeds" in flatten(result.answer)
+
+
+@pytest.mark.long
 def test_a_run_as_written_needs_no_message(measure):
     traffic = {"duration": "1s", "publishers": [{"interval": "1000h"}, {"interval": "1000h"}]}
 

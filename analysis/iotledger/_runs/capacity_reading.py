@@ -57,11 +57,15 @@ def read(tables: Tables, load: _core.Load, burst: float = 0.0) -> Reading:
         excess=float(np.nan_to_num(overload.excess)) if overload else 0.0,
         is_alone=load.is_alone,
     )
-    successes = steps[-1][steps[-1]["is_good"]]
-    if successes.empty:
+    if not offered:
         return judged
     begins = pd.concat([step["begin"] for step in steps])
     first, last = float(begins.min()), float(begins.max())
+    successes = steps[-1][steps[-1]["is_good"]]
+    if successes.empty:
+        end = float(tables.load["time_s"].max()) if first == last else last
+        kind, node = _find_full(tables, _find_uses(tables, first, end), first, end)
+        return replace(judged, kind=kind, node=node)
     ends = np.sort(successes["end"].to_numpy()) - first
     latency = sum(_find_shortest_latency(step) for step in steps)
     # Until the first success, work may not have reached the bottleneck.

@@ -58,7 +58,7 @@ def _explain_zeros(by_point: Mapping[int, pd.DataFrame], regions: Regions) -> It
     """Yield each reason for which a measurement gave 0."""
     by_reason: dict[str, list[int]] = {}
     for point, rows in by_point.items():
-        for reason in filter(None, rows["detail"].unique()):
+        for reason in rows.loc[rows["detail"] != "", "detail"].unique():
             by_reason.setdefault(reason, []).append(point)
     for reason, points in by_reason.items():
         yield f"{reason} {_locate(points, regions)}" if regions.places.axes else reason
