@@ -439,9 +439,23 @@ def test_the_answer_has_the_failures_of_the_deciding_trial():
     (row,) = result.capacities.itertuples()
     assert row.failed > 0.1
     assert row.offered * (1 - row.failed) == pytest.approx(row.capacity, rel=0.05)
-    said = f"{row.offered:.3g} offered per second, of which {100 * row.failed:.3g} % failed"
+    said = f"{row.offered:#.3g} offered per second, of which {100 * row.failed:.3g} % failed"
     assert said in flatten(result.answer)
     assert (row.kind == "cpu") == (row.offered * 0.010 >= 0.9)
+
+
+@pytest.mark.long
+def test_the_answer_says_that_no_operation_succeeds():
+    steps = [
+        {"from": "tag", "to": "server", "size": "32B"},
+        {"from": "server", "to": "tag", "size": "32B"},
+    ]
+    section = {"parties": {"tag": 5, "server": 1}, "schemes": {"ours": steps}, "timeout": "1ms"}
+
+    result = il.run({**FAST, "authentication": section | {"interval": "1s"}, "answer": "capacity"})
+
+    assert result.capacities["capacity"].item() == 0
+    assert "no operation succeeds" in flatten(result.answer)
 
 
 @pytest.mark.long
