@@ -478,9 +478,9 @@ def test_only_the_names_of_what_is_counted_select_key_verification(run, keys, lo
         assert code == 2 and f"expected the capacity of {load}, got '{name}'" in said
 
 
-def test_a_figure_that_two_entries_name_is_shown_once(searched):
+def test_a_capacity_that_two_entries_name_is_shown_once(searched):
     searched(lambda request: exact(7.0))
-    entries = ["capacity of telemetry", "capacity", "mean latency", "mean latency of telemetry"]
+    entries = ["capacity of telemetry", "capacity", "mean latency"]
 
     answer = il.run({**yaml.safe_load(SENSORS), "answer": entries}).answer
 

@@ -9,7 +9,7 @@ import math
 from dataclasses import replace
 from typing import Collection, Iterator, Sequence
 
-from .._base.definitions import ATTACKS, BATTERY, LATENCY, LOSS, SUCCESS, THROUGHPUT
+from .._base.definitions import ATTACKS, BATTERY, CAPACITY, LATENCY, LOSS, SUCCESS, THROUGHPUT
 from .._base.heading import Heading
 from .._evaluation import conditions
 from .._evaluation.answer_figures import Figure, Reader
@@ -94,9 +94,12 @@ def read_entries(
     """Return the figures of each entry of `answer`, and the entries that the answer has."""
     named = {text: reader.read(conditions.parse_term(text)) for text in heading.terms}
     entries: list[list[Figure]] = []
-    for figures in named.values():
-        if new := without(figures, [figure for entry in entries for figure in entry]):
-            entries.append(new)
+    for text, figures in named.items():
+        # Programs rely on the positions of the other figures, even if two entries name one.
+        if conditions.parse_term(text).quantity == CAPACITY:
+            figures = without(figures, [figure for entry in entries for figure in entry])
+        if figures:
+            entries.append(figures)
     entries = entries or _choose(reader, heading, tables)
     if not any(conditions.parse_term(text).quantity == BATTERY for text in named):
         lives = [
