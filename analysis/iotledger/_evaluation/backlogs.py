@@ -66,7 +66,10 @@ def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
 def _weigh_part(
     tables: Tables, flow: Flow, point: int, part: Operations, long_run: float, nodes: int
 ) -> Balance | None:
-    """@param nodes among which the part's node is the worst"""
+    """Return the overload of a flow's operations: all of them, or those of one node.
+
+    @param nodes the number among which that node is the worst; 1 for the whole flow
+    """
     pattern, *others = flows.patterns(tables, flow, point) or {flows.RANDOM}
     pattern = flows.RANDOM if others else pattern
     share = len(part) / len(flows.operations(tables, flow, point))
@@ -127,7 +130,10 @@ def _avoid_faults(
 
 
 def _stands(operations: Operations, stretches: Spans, busy: float) -> bool:
-    """Return whether the last two batches had to wait. @param busy of a saturated resource"""
+    """Return whether the operations of the last two batches had to wait.
+
+    @param busy the utilization of the busiest saturated resource; 0 if none counts
+    """
     is_last = np.zeros(len(operations), dtype=bool)
     for run, (begin, end) in stretches.items():
         is_late = operations.begins >= end - 2 * (end - begin) / BATCHES

@@ -76,7 +76,7 @@ def keeps_up(tables: Tables, flow: Flow, point: int, shortfall: float) -> bool:
 
 
 def _examine(tables: Tables, flow: Flow, point: int) -> Overload | None:
-    """This also covers the transactions that a platform or a subscriber makes for a main flow."""
+    """Return the overload of a main flow, or of the transactions that are made for one."""
     place = (tables, flow, point)
     is_round = bool(flows.round_of(*place))
     if flow not in evaluator.of(tables).flows.main and (flow.is_preparing or is_round):
