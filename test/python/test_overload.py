@@ -64,6 +64,31 @@ def test_a_few_large_operations_overload_a_link(devices):
     assert found.growth > 0
 
 
+def test_a_link_is_overloaded_if_the_run_ends_before_it_has_carried_more_than_two_messages():
+    """The link takes 11.6 s for a message of 1,100 B with its headers, and gets 10 per second."""
+    slow = {"network.link.rate": "758bps", "timeLimit": "30s"}
+
+    with pytest.warns(UserWarning, match="timeLimit"):
+        found = overload_of({**traffic(10, payload="1KB"), "traffic.duration": "30s", **slow})
+
+    assert found.excess == pytest.approx(10 * 11.6 - 1, rel=0.3)
+
+
+def test_a_program_also_offers_what_has_not_reached_the_broker():
+    """The link takes 1.1 s for a message, which has no subscriber, and gets 10 per second."""
+
+    async def sensor(node):
+        while True:
+            node.publish("r", 1, qos=1, size=1024)
+            await node.sleep(0.1)
+
+    devices = {"duration": "30s", "sensor": {"program": sensor}}
+
+    found = overload_of({"network.link.rate": "8kbps", "devices": devices})
+
+    assert found.excess == pytest.approx(10 * 1.1 - 1, rel=0.3)
+
+
 def test_messages_that_time_out_behind_a_slow_link_are_overload():
     slow = {"network.links": [{"nodes": "subscriber1", "rate": "20kbps"}], "traffic.patience": "5s"}
     slow.update(traffic(10, payload="1000B"), **{"traffic.duration": "60s"})

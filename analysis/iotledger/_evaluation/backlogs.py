@@ -87,10 +87,22 @@ def _weigh_part(
         elif not _waits_longer(part.where(np.isfinite(part.latencies))):
             return None  # slow retries also pile up, until the run has outlasted the slowest
     curves = {run: _follow(part, run, *stretch) for run, stretch in stretches.items()}
+    if busy and all(curve.shape[1] < BATCHES for curve in curves.values()):
+        return _weigh_whole(part, long_run, chance)
     # After the load, a queue may be served faster. During it, too few blocks may have left.
     cut = [curve[:, curve[2] <= stretches[run][1]] for run, curve in curves.items()]
     rule = (long_run, chance, pattern)
     return weigh(cut, *rule) or weigh(list(curves.values()), *rule)
+
+
+def _weigh_whole(operations: Operations, long_run: float, chance: float) -> Balance | None:
+    """Return the overload of runs that ended when too few operations had left to make batches."""
+    runs = places(operations.runs).values()
+    seconds = sum(float(np.ptp(operations.begins[in_run])) for in_run in runs)
+    offered = np.fmin(len(operations), long_run * seconds)
+    served = np.count_nonzero(~operations.is_pending) + len(runs)  # each run was serving one
+    excess = float(offered / served - 1)
+    return Balance(excess) if excess > stability.Z_995 * chance else None
 
 
 @once

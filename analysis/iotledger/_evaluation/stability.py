@@ -11,7 +11,7 @@ import numpy as np
 
 from .._base.frames import places
 from .._base.quantities import ROUNDING
-from .._subjects import flows, load, periods
+from .._subjects import balance, flows, load, periods
 from .._subjects.flows import Flow
 from .._subjects.subject import Tables, once
 from .intervals import BATCHES
@@ -54,7 +54,9 @@ def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
     first = flows.operations(tables, flow, point).begins.min()
     end = periods.run_ends(tables).get((point, tables.runs[point][0]), math.inf)
     seconds = float(min(senders["duration_s"].max(), end - first)) * len(tables.runs[point])
-    return flows.count_messages(tables, flow, point) / seconds if seconds > 0 else math.inf
+    sent = flows.count_messages(tables, flow, point)
+    sent += balance.count_unrouted(tables, point, flow.group)  # the flow has no row for these
+    return sent / seconds if seconds > 0 else math.inf
 
 
 def measure_load(tables: Tables, point: int, spans: Spans) -> tuple[float, float]:

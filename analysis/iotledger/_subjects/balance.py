@@ -125,6 +125,12 @@ def count_by_subscriber(tables: Tables, group: str) -> pd.DataFrame:
     return rows.assign(failed=rows["count"].where(rows["cause"] != "", 0))
 
 
+def count_unrouted(tables: Tables, point: int, group: str) -> int:
+    """Return how many of a group's messages were still on their way to the broker at the end."""
+    rows = tables.balance[(tables.balance["point"] == point) & (tables.balance["group"] == group)]
+    return int(rows.loc[(rows["subscriber"] == "") & is_pending(rows), "count"].sum())
+
+
 def loss_of(rows: pd.DataFrame) -> float:
     """The share of one group's messages that failed; NaN if none has arrived or failed."""
     failed, ended = _count_ends(rows)
