@@ -25,6 +25,7 @@ unify_sources() { # unify_sources FOLDER
         case $source in
         bench/simgrid-round.cc) [[ -d /usr/include/simgrid ]] || continue ;;& # only `bench peers` installs SimGrid
         utils/mqtt-load/*) group=mqtt-load ;;
+        utils/authentication-load/*) group=authentication-load ;;
         bench/* | examples/* | test/fuzz/* | utils/*) group=$(basename -- "$source" .cc) ;;
         compatibility/*) group=helper ;;
         *) group=${source%%/*} ;;

@@ -66,7 +66,7 @@ def run(workload: Workload) -> Sample:
             os.sched_setaffinity(broker.pid, {broker_processor})
             request = {"port": broker.port, "pid": broker.pid, **_describe(workload)}
             command = ["taskset", "--cpu-list", str(generator_processor), str(_find_program())]
-            result = json.loads(_execute(command, json.dumps(request), str(workload)))
+            result = json.loads(execute(command, json.dumps(request), str(workload)))
     read, written = result.pop("read"), result.pop("written")
     records = sum(math.ceil(size / RECORD_BYTES) * count for size, count in read + written)
     return Sample(
@@ -127,11 +127,11 @@ def _make_certificate(folder: Path) -> list[str]:
     key, certificate = folder / "broker.key", folder / "broker.crt"
     command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes".split()
     command += ["-subj", "/CN=broker", "-keyout", str(key), "-out", str(certificate)]
-    _execute(command, "", "the broker's certificate")
+    execute(command, "", "the broker's certificate")
     return [f"keyfile {key}", f"certfile {certificate}"]
 
 
-def _execute(command: list[str], text: str, subject: str) -> str:
+def execute(command: list[str], text: str, subject: str) -> str:
     """Return what a program prints for some input. @param subject begins an error"""
     try:
         ended = subprocess.run(command, input=text, capture_output=True, text=True, check=False)

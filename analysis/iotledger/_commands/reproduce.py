@@ -50,6 +50,7 @@ def add_parser(commands: Commands) -> None:
             "overload",
             "capacity",
             "openssl",
+            "authentication",
             "all",
         ),
         help="what to compare the simulator with. mqtt: the key verification latencies published "
@@ -60,7 +61,8 @@ def add_parser(commands: Commands) -> None:
         "before and after calibration; fabric-large: published peak throughputs of Fabric on large "
         "machines; tcp: Linux TCP over slow and lossy links; storm: "
         "measurements of many clients reconnecting at once to a real mosquitto broker, with and "
-        "without countermeasures; fidelity: generated scenarios and a small version of every "
+        "without countermeasures; authentication: schemes and TLS handshakes on Linux's sockets, "
+        "under load; fidelity: generated scenarios and a small version of every "
         "shipped one, simulated at packet level and at message level; all (the default): all of "
         "these; theory: the error rates of "
         "intervals and verdicts, in scenarios with known answers; overload: the error rates of "
@@ -71,8 +73,9 @@ def add_parser(commands: Commands) -> None:
     reproduce.add_argument(
         "--measure",
         action="store_true",
-        help="for 'reproduce broker': measure a mosquitto on this machine for about five minutes, "
-        "instead of using the recorded runs",
+        help="measure this machine, instead of using the recorded runs. For 'reproduce broker', "
+        "this takes about five minutes; for 'reproduce authentication', it takes about twenty, and "
+        "needs root",
     )
     reproduce.add_argument(
         "--seeds",
@@ -129,6 +132,7 @@ def _to_seeds(text: str) -> range:
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from ..reproduce import (
+        authentication,
         broker,
         couchdb,
         fabric,
@@ -159,10 +163,12 @@ def execute(options: argparse.Namespace) -> int:
         raise BadInput(
             "reproduce: --seeds and --only apply only to 'theory', 'overload' and 'capacity'"
         )
-    if options.measure and options.what != "broker":
-        raise BadInput("reproduce: --measure applies only to 'broker'")
+    if options.measure and options.what not in ("broker", "authentication"):
+        raise BadInput("reproduce: --measure applies only to 'broker' and 'authentication'")
     if options.measure:
-        require_linux("reproduce broker --measure")
+        require_linux(f"reproduce {options.what} --measure")
+    if options.measure and options.what == "authentication" and not places.DRIVER.is_file():
+        raise BadInput(f"reproduce authentication --measure: {NOT_INSTALLED}")
     has_tcp = options.what in ("tcp", "all")
     if has_tcp and not places.DRIVER.is_file():
         if options.what == "tcp":
@@ -234,6 +240,9 @@ def execute(options: argparse.Namespace) -> int:
     if code == DONE and options.what in ("storm", "all"):
         out = options.out / "storm"
         code = _reproduce(out, lambda: storm.run(out, options.jobs))
+    if code == DONE and options.what in ("authentication", "all"):
+        out = options.out / ("authentication-measured" if options.measure else "authentication")
+        code = _reproduce(out, lambda: authentication.run(out, options.measure))
     if code == DONE and options.what in ("fidelity", "all"):
         out = options.out / "fidelity"
         code = _reproduce(out, lambda: generated.run(out, options.jobs))
