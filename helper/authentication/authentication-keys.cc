@@ -184,6 +184,9 @@ AuthenticationRow::Describe()
             "The rest of the latency: links, retransmissions, TCP's handshake and an MQTT broker."),
         Column("retransmissions", &Row::retransmissions, "",
             "How often a retransmission timer of UDP expired."),
+        Column("resumed", &Row::isResumed, "",
+            "1 for a TLS handshake that resumed a session, and 0 for a full one. Empty for other "
+            "schemes, and unless the outcome is ok."),
     });
     // clang-format on
     return table;

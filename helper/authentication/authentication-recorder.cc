@@ -109,13 +109,17 @@ AuthenticationRecorder::HandleFailure(uint32_t session, Failure failure)
 }
 
 void
-AuthenticationRecorder::HandleHandshake(uint32_t session, Time connected, const HostTimes& times)
+AuthenticationRecorder::HandleHandshake(uint32_t session,
+                                        Time connected,
+                                        const HostTimes& times,
+                                        bool isResumed)
 {
     if (const auto found = m_inFlight.find(session); found != m_inFlight.end())
     {
         Record& record = *found->second.record;
         record.start = m_settings.includesConnecting ? record.start : connected;
         record.times = times;
+        record.isResumed = isResumed;
         End(found, Outcome::OK);
     }
 }
@@ -145,6 +149,7 @@ AuthenticationRecorder::AddRows(CsvTable& table, uint64_t run) const
         row.end = record.outcome == Outcome::IN_FLIGHT ? TimeCell() : record.end;
         row.outcome = GetOutcomeName(record.outcome);
         row.retransmissions = record.retransmissions;
+        row.isResumed = record.isResumed;
         if (record.outcome == Outcome::OK)
         {
             // Both ends of a TLS handshake may work at once, but only for a short time.

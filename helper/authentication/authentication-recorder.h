@@ -15,6 +15,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -51,6 +52,7 @@ class AuthenticationRecorder : public AuthenticationObserver
         uint32_t session{0};
         uint16_t retransmissions{0};
         Outcome outcome{Outcome::IN_FLIGHT};
+        std::optional<bool> isResumed{}; //!< only a complete TLS handshake has it
     };
 
     struct Settings
@@ -75,7 +77,10 @@ class AuthenticationRecorder : public AuthenticationObserver
                          const HostTimes& times) override;
     void HandleRetransmission(uint32_t session) override;
     void HandleFailure(uint32_t session, Failure failure) override;
-    void HandleHandshake(uint32_t session, Time connected, const HostTimes& times) override;
+    void HandleHandshake(uint32_t session,
+                         Time connected,
+                         const HostTimes& times,
+                         bool isResumed) override;
 
     std::size_t CountInFlight() const;
     const std::deque<Record>& GetRecords() const; //!< in the order in which they started

@@ -35,6 +35,7 @@ struct AuthenticationRow
     TimeCell coreWait;
     TimeCell network;
     uint64_t retransmissions{0};
+    std::optional<uint64_t> isResumed{};
 };
 
 /// A row of scheme_steps.csv. Internal.

@@ -52,7 +52,11 @@ class AuthenticationObserver
     virtual void HandleFailure(uint32_t session, Failure failure) = 0;
 
     /// A TLS handshake is complete at both ends. @param connected when its TCP connection was
-    virtual void HandleHandshake(uint32_t session, Time connected, const HostTimes& times) = 0;
+    /// @param isResumed whether it resumed a session
+    virtual void HandleHandshake(uint32_t session,
+                                 Time connected,
+                                 const HostTimes& times,
+                                 bool isResumed) = 0;
 };
 
 /// The program on one node of a party. Internal.

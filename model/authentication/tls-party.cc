@@ -34,8 +34,9 @@ HandshakePairing::Add(const std::string& random, const End& end)
     const End client = end.session ? end : other->second;
     const HostTimes times{end.times.computed + other->second.times.computed,
                           end.times.waited + other->second.times.waited};
+    const bool isResumed = end.isResumed || other->second.isResumed;
     m_unpaired.erase(other);
-    m_observer.HandleHandshake(client.session.value_or(0), client.begun, times);
+    m_observer.HandleHandshake(client.session.value_or(0), client.begun, times, isResumed);
 }
 
 /// Passes the work of one connection on, and adds up its times.
@@ -71,6 +72,7 @@ class TlsParty::Meter : public Executor
 
     HostTimes times;
     std::string random; //!< of the ClientHello; empty until that has passed the Tap
+    bool isResumed{false};
 
   private:
     Ptr<Host> m_host;
@@ -206,6 +208,11 @@ TlsParty::TlsParty(std::shared_ptr<const Settings> settings,
       m_doorway(CreateObject<Doorway>(*this))
 {
     m_equipment.tls->SetTransport(m_doorway);
+    if (!m_local.isDevice)
+    {
+        m_equipment.tls->TraceConnectWithoutContext("HandshakeCompleted",
+                                                    MakeCallback(&TlsParty::HandleCompleted, this));
+    }
 }
 
 TlsParty::~TlsParty() = default;
@@ -342,6 +349,16 @@ TlsParty::ReportReady()
     }
 }
 
+/// TLS reports a server's handshake just before it hands the connection over.
+void
+TlsParty::HandleCompleted(const Address& peer, const TlsHandshakeSummary& summary)
+{
+    if (const auto handshake = m_handshakes.find(peer); handshake != m_handshakes.end())
+    {
+        handshake->second->isResumed = summary.isResumed;
+    }
+}
+
 void
 TlsParty::HandleAccepted(const Ptr<MessageChannel>& channel)
 {
@@ -351,7 +368,7 @@ TlsParty::HandleAccepted(const Ptr<MessageChannel>& channel)
     if (const auto handshake = m_handshakes.extract(channel->GetPeer()))
     {
         const Meter& meter = *handshake.mapped();
-        m_settings->pairing->Add(meter.random, {meter.times});
+        m_settings->pairing->Add(meter.random, {meter.times, std::nullopt, Time(), meter.isResumed});
     }
     ScheduleTask(Time(), [channel] { channel->Close(); }); // after the call that completes it
 }

@@ -37,6 +37,7 @@ class HandshakePairing
         HostTimes times;
         std::optional<uint32_t> session{}; //!< only the client knows it
         Time begun{};                      //!< when the client began with the ClientHello
+        bool isResumed{false};             //!< only the server reports it
     };
 
     explicit HandshakePairing(AuthenticationObserver& observer);
@@ -104,6 +105,7 @@ class TlsParty : public AuthenticationParty
     Connection Connect();   //!< its handshake waits for Tap::Release
     void ConnectAhead();
     void ReportReady();
+    void HandleCompleted(const Address& peer, const TlsHandshakeSummary& summary);
     void HandleAccepted(const Ptr<MessageChannel>& channel);
     void GiveUp(uint32_t session);
     void Remove(uint32_t number);
