@@ -136,6 +136,13 @@ ResourceRecorder::GetSources() const
     return sources;
 }
 
+FlowNetwork::Traffic
+ResourceRecorder::GetTraffic(std::size_t source) const
+{
+    const Counters counters = Count(m_nodes.at(source));
+    return {static_cast<int64_t>(counters.sent), static_cast<int64_t>(counters.received)};
+}
+
 ResourceRecorder::Energy
 ResourceRecorder::ReadEnergy(std::size_t source)
 {

@@ -98,6 +98,9 @@ class ResourceRecorder : public Object
     void Watch(const Source& source);
     std::vector<const Source*> GetSources() const; //!< they last as long as the recorder
 
+    /// @return what a node's links have carried until now. @param source its place in GetSources
+    FlowNetwork::Traffic GetTraffic(std::size_t source) const;
+
     /// What a node has used in some measured time.
     struct Energy
     {

@@ -102,6 +102,7 @@ Strand::Submit(Time duration, Executor::Task done)
 void
 Strand::Start(const Time& duration)
 {
+    m_work += duration.GetTimeStep();
     NS_ABORT_MSG_IF(!m_executor, "Strand: attribute Executor must be set before work is submitted");
     m_state = State::RUNNING;
     m_started = DirectSimulator::GetSteps();
@@ -161,6 +162,12 @@ Strand::DropCallbacks()
     {
         GetLoad().wait = Time();
     }
+}
+
+Time
+Strand::GetWork() const
+{
+    return TimeStep(m_work);
 }
 
 std::size_t

@@ -50,6 +50,7 @@ class Strand : public Object
     void Submit(Time duration, Executor::Task done);
 
     std::size_t GetQueueLength() const; //!< tasks waiting, without the one running
+    Time GetWork() const; //!< @return of the tasks that have started, on a core of speed 1
     Ptr<Executor> GetExecutor() const;
     void PrefetchExecutor() const; //!< into the processor's cache, ahead of Submit
 
@@ -82,6 +83,7 @@ class Strand : public Object
     std::list<Work> m_queue;
     Executor::Task m_done;         //!< of the running task
     int64_t m_started{0};          //!< [steps of Time] the running task
+    int64_t m_work{0};             //!< [steps of Time] see GetWork
     Time m_next;                   //!< duration of the task that follows, if one does
     uint32_t m_number{UINT32_MAX}; //!< of its ResourceLoad; this value: it has none yet
     State m_state{State::IDLE};

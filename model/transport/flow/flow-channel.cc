@@ -241,7 +241,7 @@ FlowChannel::Abort()
     else if (other)
     {
         auto& network = *m_settings->network;
-        network.Count(m_route.from, m_route.to, HEADERS);
+        network.CountPackets(m_route.from, m_route.to, 1, HEADERS);
         const Steps way = network.GetLatency(m_route.from, m_route.to, HEADERS).GetTimeStep();
         PlanEnd(other,
                 std::max(DirectSimulator::GetSteps() + way, m_lastArrival),
@@ -857,7 +857,7 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
         const bool isQuick =
             m_settings->quickAck && !isInteractive && flight.bytes % m_settings->segmentSize > 0;
         const Steps wait = waiting == 1 && !isQuick ? timeout : 0;
-        network.Count(m_route.to, m_route.from, change * HEADERS, TimeStep(wait));
+        network.CountPackets(m_route.to, m_route.from, change, HEADERS, TimeStep(wait));
         flight.answers = answers;
         flight.isOdd = waiting % 2 == 1 && !isQuick;
         if (isInteractive)
@@ -903,7 +903,7 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
         if (sent < waiting.last + m_settings->delAckTimeout.GetTimeStep())
         {
             // It needs no acknowledgement.
-            m_settings->network->Count(m_route.to, m_route.from, -static_cast<int64_t>(HEADERS));
+            m_settings->network->CountPackets(m_route.to, m_route.from, -1, HEADERS);
             AwaitAcknowledgements(next);
         }
     }
@@ -935,7 +935,7 @@ FlowChannel::GetRepaired(const FlowNetwork::Passage& passage, const Flight& flig
         repaired += m_roundTrip.GetSmoothed() * 2; // a probe (RFC 8985, section 7)
     }
     const uint32_t size = flight.bytes / flight.segments;
-    network.Count(m_route.from, m_route.to, int64_t{HEADERS + size} * passage.lost);
+    network.CountPackets(m_route.from, m_route.to, passage.lost, HEADERS + size);
     const Steps way = passage.last.GetTimeStep() - flight.sent;
     const auto getLoss = [&] { return network.GetLoss(m_route, TimeStep(repaired - way)); };
     for (uint32_t attempt = 1; network.Draw(getLoss()); ++attempt)
@@ -1102,8 +1102,8 @@ FlowChannel::HandleEnd()
     if (other && m_state != State::ENDED)
     {
         auto& network = *m_settings->network;
-        network.Count(m_route.from, m_route.to, 2 * HEADERS); // its end and an acknowledgement
-        network.Count(m_route.to, m_route.from, HEADERS);
+        network.CountPackets(m_route.from, m_route.to, 2, HEADERS); // its end, and an ACK
+        network.CountPackets(m_route.to, m_route.from, 1, HEADERS);
         const Steps way = network.GetLatency(m_route.from, m_route.to, HEADERS).GetTimeStep();
         PlanEnd(other, DirectSimulator::GetSteps() + way, CloseReason::CLOSED);
     }

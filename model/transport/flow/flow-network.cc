@@ -229,6 +229,10 @@ FlowNetwork::Send(uint32_t from, uint32_t to, const Train& train)
 FlowNetwork::Passage
 FlowNetwork::Send(const Route& route, const Train& train)
 {
+    if (m_sent)
+    {
+        m_sent(route.from, route.to, train.packets, static_cast<int64_t>(train.total));
+    }
     if (!Carries(route.from, route.to) || NetworkCuts::Drops(route.from, route.to))
     {
         return SendInVain(route, train);
@@ -430,6 +434,22 @@ FlowNetwork::Count(uint32_t from, uint32_t to, int64_t bytes, Time wait)
     {
         AcknowledgeAtRadios(from, to, wait);
     }
+}
+
+void
+FlowNetwork::CountPackets(uint32_t from, uint32_t to, int64_t packets, uint32_t size, Time wait)
+{
+    if (m_sent)
+    {
+        m_sent(from, to, packets, packets * size);
+    }
+    Count(from, to, packets * size, wait);
+}
+
+void
+FlowNetwork::SetSentCallback(SentCallback callback)
+{
+    m_sent = std::move(callback);
 }
 
 void

@@ -20,6 +20,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <unordered_map>
 #include <vector>
@@ -91,6 +92,11 @@ class FlowNetwork : public Object
         int64_t sent{0};
         int64_t received{0};
     };
+
+    /// Is told of packets that leave a node, whether or not they arrive.
+    /// @param bytes on the link. Both counts are negative for packets that were not sent after all
+    using SentCallback =
+        std::function<void(uint32_t from, uint32_t to, int64_t packets, int64_t bytes)>;
 
     static TypeId GetTypeId();
 
@@ -167,6 +173,15 @@ class FlowNetwork : public Object
     /// negative, if some that were counted were not sent after all @param wait before they are
     /// sent, for which a radio stays on
     void Count(uint32_t from, uint32_t to, int64_t bytes, Time wait = Time());
+
+    /// Does what Count does, and also reports to the SentCallback. @param size of each packet [B]
+    void CountPackets(uint32_t from,
+                      uint32_t to,
+                      int64_t packets,
+                      uint32_t size,
+                      Time wait = Time());
+
+    void SetSentCallback(SentCallback callback); //!< replaces the previous one; may be null
 
     const Traffic& GetTraffic(uint32_t node) const;
     void AddTraffic(uint32_t node, const Traffic& traffic); //!< that another partition has counted
@@ -281,6 +296,7 @@ class FlowNetwork : public Object
 
     std::vector<QueueTotals> m_totals{QueueTotals()}; //!< likewise; a Link fills its cache line
     std::vector<Crowd> m_crowds{Crowd()};             //!< likewise
+    SentCallback m_sent;
 };
 
 } // namespace iotledger

@@ -237,7 +237,7 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
     const auto found = m_listeners.find({to, port});
     if (found == m_listeners.end())
     {
-        network.Count(to, from, ACKNOWLEDGEMENT);
+        network.CountPackets(to, from, 1, ACKNOWLEDGEMENT);
         if (auto* causes = CauseObserver::Get())
         {
             causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");
@@ -263,7 +263,7 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
         return;
     }
     const auto back = network.Send(to, from, {1, HANDSHAKE, HANDSHAKE, HANDSHAKE});
-    network.Count(from, to, ACKNOWLEDGEMENT);
+    network.CountPackets(from, to, 1, ACKNOWLEDGEMENT);
     const Time there = network.GetLatency(from, to, ACKNOWLEDGEMENT);
     const Time answered = back.last - Simulator::Now();
     if (client->m_state == FlowChannel::State::ENDED)
