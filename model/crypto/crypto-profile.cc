@@ -6,6 +6,7 @@
 
 #include "crypto-profile.h"
 
+#include "operation-name.h"
 #include "profile-file.h"
 
 #include "ns3/abort.h"
@@ -22,6 +23,23 @@ namespace iotledger
 
 namespace
 {
+
+/// A part of the remainder of a TLS handshake, as a multiple of an operation of the same library.
+struct RemainderRatio
+{
+    CryptoOperation part;
+    CryptoOperation basis;
+    double ratio;
+};
+
+/// Medians of `calibrate` with OpenSSL 3.0 on a virtual AMD EPYC: see doc/calibrate.rst.
+constexpr std::array<RemainderRatio, 5> OPENSSL_REMAINDER{{
+    {CryptoOperation::TLS_SERVER_FULL, CryptoOperation::X25519_DERIVE, 4.5},
+    {CryptoOperation::TLS_SERVER_RESUMED, CryptoOperation::X25519_DERIVE, 3.7},
+    {CryptoOperation::TLS_CLIENT_FULL, CryptoOperation::X25519_DERIVE, 3.5},
+    {CryptoOperation::TLS_CLIENT_RESUMED, CryptoOperation::X25519_DERIVE, 3.5},
+    {CryptoOperation::TLS_TICKET_CERTIFICATE, CryptoOperation::X509_VERIFY, 0.7},
+}};
 
 /// @return where the figures of a row come from. @throws std::invalid_argument if it does not tell
 CostOrigin
@@ -102,6 +120,59 @@ CryptoProfile::Recording(std::shared_ptr<ChargedOperations> charged) const
     return copy;
 }
 
+CryptoProfile
+CryptoProfile::WithGivenCosts(const std::map<std::string, Time>& given) const
+{
+    GivenTimes times;
+    for (const auto& [name, time] : given)
+    {
+        const OperationName parts(name);
+        if (!parts.entry)
+        {
+            continue;
+        }
+        const auto [operation, base, kind] = *parts.entry;
+        if (!parts.size)
+        {
+            times[{operation, std::nullopt}] = time;
+        }
+        else if (const auto bits = parts.GetBits(); bits && kind != CostKind::FIXED)
+        {
+            const uint64_t size = kind == CostKind::BY_KEY_SIZE ? *bits : (*bits + 7) / 8;
+            times.emplace(std::pair(operation, size), time);
+        }
+    }
+    CryptoProfile copy = *this;
+    copy.m_given = times.empty() ? nullptr : std::make_shared<GivenTimes>(std::move(times));
+    if (const auto verification = copy.FindGiven(CryptoOperation::ECDSA_P256_VERIFY, 0))
+    {
+        const auto rows = std::make_shared<Rows>(*m_rows);
+        const auto& included = rows->at(static_cast<std::size_t>(CryptoOperation::ECDSA_P256_VERIFY));
+        auto& certificate = rows->at(static_cast<std::size_t>(CryptoOperation::X509_VERIFY)).front();
+        certificate.fixed = std::max(0.0, certificate.fixed - included.front().fixed) +
+                            static_cast<double>(verification->GetNanoSeconds());
+        certificate.factors.assign(m_levels.size(), 1);
+        certificate.origin = CostOrigin::ESTIMATED;
+        copy.m_rows = rows;
+    }
+    return copy;
+}
+
+std::optional<Time>
+CryptoProfile::FindGiven(CryptoOperation operation, uint64_t size) const
+{
+    if (!m_given)
+    {
+        return std::nullopt;
+    }
+    auto found = m_given->find({operation, size});
+    if (found == m_given->end())
+    {
+        found = m_given->find({operation, std::nullopt});
+    }
+    return found == m_given->end() ? std::nullopt : std::optional(found->second);
+}
+
 CryptoProfile::CryptoProfile(const ProfileFile& file)
     : m_digest(file.GetDigest())
 {
@@ -132,6 +203,7 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
         }
     }
     const auto timed = lender ? lender->GetRoot(keys) : root;
+    const auto library = timed.Get("library").GetText();
     const auto quantiles = timed.Get("quantiles");
     m_levels = quantiles.GetAscending();
     const auto repeated = std::adjacent_find(m_levels.begin(), m_levels.end());
@@ -176,6 +248,26 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
         for (auto& row : rows)
         {
             row.origin = lender ? CostOrigin::ESTIMATED : row.origin; // they are another machine's
+            row.library = row.library.empty() ? library : row.library;
+        }
+    }
+    if (library.rfind("OpenSSL", 0) == 0)
+    {
+        EstimateTlsRemainder(*allRows);
+    }
+}
+
+void
+CryptoProfile::EstimateTlsRemainder(Rows& rows)
+{
+    for (const auto& [part, basis, ratio] : OPENSSL_REMAINDER)
+    {
+        auto& own = rows[static_cast<std::size_t>(part)];
+        if (own.empty())
+        {
+            own = rows[static_cast<std::size_t>(basis)];
+            own.front().fixed *= ratio;
+            own.front().origin = CostOrigin::ESTIMATED;
         }
     }
 }
@@ -206,14 +298,20 @@ CryptoProfile::ReadRow(const ProfileValue& value, CostKind kind) const
     Row row{};
     if (kind == CostKind::BY_BYTES)
     {
-        value.CheckKeys(
-            {"intercept", "perByte", "factors", "samples", "source", "estimated", "base"});
+        value.CheckKeys({"intercept",
+                         "perByte",
+                         "factors",
+                         "samples",
+                         "source",
+                         "estimated",
+                         "base",
+                         "library"});
         row.fixed = value.Get("intercept").GetTime();
         row.perByte = value.Get("perByte").GetTimePerByte();
     }
     else
     {
-        value.CheckKeys({"cost", "factors", "samples", "source", "estimated", "base"});
+        value.CheckKeys({"cost", "factors", "samples", "source", "estimated", "base", "library"});
         row.fixed = value.Get("cost").GetTime();
     }
     const auto factors = value.Get("factors");
@@ -223,6 +321,10 @@ CryptoProfile::ReadRow(const ProfileValue& value, CostKind kind) const
         factors.Refuse("as many positive numbers as there are quantiles");
     }
     row.origin = ReadOrigin(value);
+    if (const auto library = value.Find("library"))
+    {
+        row.library = library->GetText();
+    }
     return row;
 }
 
@@ -245,6 +347,13 @@ CryptoProfile::GetLibrary() const
 }
 
 const std::string&
+CryptoProfile::GetLibrary(CryptoOperation operation) const
+{
+    const auto& rows = (*m_rows)[static_cast<std::size_t>(operation)];
+    return rows.empty() ? m_library : rows.front().library;
+}
+
+const std::string&
 CryptoProfile::GetDate() const
 {
     return m_date;
@@ -259,7 +368,9 @@ CryptoProfile::GetDigest() const
 bool
 CryptoProfile::Has(CryptoOperation operation) const
 {
-    return !(*m_rows)[static_cast<std::size_t>(operation)].empty();
+    const auto index = static_cast<std::size_t>(operation);
+    const bool isFixed = CRYPTO_OPERATIONS[index].kind == CostKind::FIXED;
+    return !(*m_rows)[index].empty() || (isFixed && FindGiven(operation, 0));
 }
 
 bool
@@ -278,6 +389,10 @@ CryptoProfile::GetKeySizes(CryptoOperation operation) const
 CostOrigin
 CryptoProfile::GetOrigin(CryptoOperation operation, uint64_t size) const
 {
+    if (FindGiven(operation, size))
+    {
+        return CostOrigin::GIVEN;
+    }
     for (const auto& row : (*m_rows)[static_cast<std::size_t>(operation)])
     {
         if (row.bits == 0 || row.bits == size)
@@ -291,6 +406,10 @@ CryptoProfile::GetOrigin(CryptoOperation operation, uint64_t size) const
 Time
 CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile) const
 {
+    if (const auto given = FindGiven(operation, size))
+    {
+        return *given;
+    }
     const auto index = static_cast<std::size_t>(operation);
     const auto& rows = (*m_rows)[index];
     NS_ABORT_MSG_IF(rows.empty(),
@@ -311,6 +430,16 @@ CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile
         cost = (row.fixed + row.perByte * static_cast<double>(size)) * GetFactor(row, quantile);
     }
     return NanoSeconds(static_cast<uint64_t>(std::llround(cost)));
+}
+
+Time
+CryptoProfile::GetTlsRemainder(CryptoOperation part, double quantile) const
+{
+    if (m_charged)
+    {
+        m_charged->Add(part);
+    }
+    return Has(part) ? GetCost(part, 0, quantile) : Time();
 }
 
 double

@@ -12,7 +12,9 @@
 #include <array>
 #include <bitset>
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -76,6 +78,12 @@ enum class CryptoOperation
     ED25519_KEYGEN,
     ED25519_SIGN,
     ED25519_VERIFY,
+    // The remainder of a TLS handshake: what it takes beyond the operations above. See TlsCosts.
+    TLS_SERVER_FULL,
+    TLS_SERVER_RESUMED,
+    TLS_CLIENT_FULL,
+    TLS_CLIENT_RESUMED,
+    TLS_TICKET_CERTIFICATE, //!< of a server, for each ticket that holds a client's certificate
 };
 
 /// Where the cost of an operation comes from. @ingroup iot-ledger
@@ -107,7 +115,7 @@ struct CryptoOperationEntry
 };
 
 /// All operations, in the order of the enumeration. Internal.
-inline constexpr std::array<CryptoOperationEntry, 45> CRYPTO_OPERATIONS{{
+inline constexpr std::array<CryptoOperationEntry, 50> CRYPTO_OPERATIONS{{
     {CryptoOperation::RSA_KEYGEN, "rsa-keygen", CostKind::BY_KEY_SIZE},
     {CryptoOperation::RSA_OAEP_ENCRYPT, "rsa-oaep-encrypt", CostKind::BY_KEY_SIZE},
     {CryptoOperation::RSA_OAEP_DECRYPT, "rsa-oaep-decrypt", CostKind::BY_KEY_SIZE},
@@ -153,6 +161,11 @@ inline constexpr std::array<CryptoOperationEntry, 45> CRYPTO_OPERATIONS{{
     {CryptoOperation::ED25519_KEYGEN, "ed25519-keygen", CostKind::FIXED},
     {CryptoOperation::ED25519_SIGN, "ed25519-sign", CostKind::FIXED},
     {CryptoOperation::ED25519_VERIFY, "ed25519-verify", CostKind::FIXED},
+    {CryptoOperation::TLS_SERVER_FULL, "tls-server-full", CostKind::FIXED},
+    {CryptoOperation::TLS_SERVER_RESUMED, "tls-server-resumed", CostKind::FIXED},
+    {CryptoOperation::TLS_CLIENT_FULL, "tls-client-full", CostKind::FIXED},
+    {CryptoOperation::TLS_CLIENT_RESUMED, "tls-client-resumed", CostKind::FIXED},
+    {CryptoOperation::TLS_TICKET_CERTIFICATE, "tls-ticket-certificate", CostKind::FIXED},
 }};
 
 /// @return whether @p operation is one of ML-KEM or ML-DSA. Internal.
@@ -161,6 +174,14 @@ IsPostQuantum(CryptoOperation operation)
 {
     return operation >= CryptoOperation::ML_KEM_512_KEYGEN &&
            operation <= CryptoOperation::ML_DSA_87_VERIFY;
+}
+
+/// @return whether @p operation is a part of the remainder of a TLS handshake. Internal.
+constexpr bool
+IsTlsRemainder(CryptoOperation operation)
+{
+    return operation >= CryptoOperation::TLS_SERVER_FULL &&
+           operation <= CryptoOperation::TLS_TICKET_CERTIFICATE;
 }
 
 /// @return whether a profile may lack @p operation. Internal.
@@ -213,9 +234,14 @@ class ChargedOperations
  * `perByte`; `factors`, one per quantile, ascending, which multiply that cost; and where it comes
  * from: `samples` if it was measured on this machine, `source` if it was not, with
  * `estimated: true` if the figure is scaled or derived rather than published, or
- * `estimated: intercept` if that is so of the intercept only.
+ * `estimated: intercept` if that is so of the intercept only. A row's `library` overrides the
+ * profile's.
  *
- * `operations: NAME` takes the quantiles and operations of the shipped profile of that name.
+ * `operations: NAME` takes the quantiles and operations of the shipped profile of that name, as
+ * estimates. `extends: NAME` takes all that the file does not have from that shipped profile.
+ *
+ * A profile whose `library` begins with OpenSSL, and that lacks the remainder of a TLS handshake,
+ * gets an estimate: a measured multiple of its own operations.
  */
 class CryptoProfile
 {
@@ -233,10 +259,23 @@ class CryptoProfile
     /// @return a copy that adds each operation of GetCost to @p charged. It shares the costs.
     CryptoProfile Recording(std::shared_ptr<ChargedOperations> charged) const;
 
+    /**
+     * @param given the times that a user gives, by name: see FindGivenCost. Those that name no
+     * operation of a profile are left out
+     * @return a copy in which they replace the profile's. They have no spread, their origin is
+     * GIVEN, and they are not recorded. A given ecdsa-p256-verify also replaces the verification
+     * that the profile's x509-verify includes. The remainder of a TLS handshake stays as it is.
+     */
+    CryptoProfile WithGivenCosts(const std::map<std::string, Time>& given) const;
+
     const std::string& GetName() const;
     const std::string& GetDescription() const; //!< the machine
     const std::string& GetLibrary() const;     //!< library and version that was measured
     const std::string& GetDate() const;        //!< of the measurement or compilation, ISO 8601
+
+    /// @return the library whose cost of @p operation the profile has: that of the operation's row
+    /// (the first, if there are several key sizes), or else that of the profile.
+    const std::string& GetLibrary(CryptoOperation operation) const;
 
     /**
      * @param operation what is done
@@ -249,6 +288,10 @@ class CryptoProfile
      * GetKeySizes aborts the program, as does an operation for which Has is false.
      */
     Time GetCost(CryptoOperation operation, uint64_t size, double quantile) const;
+
+    /// @return GetCost of a @p part of the remainder of a TLS handshake; zero if the profile lacks
+    /// it. The part is recorded in both cases.
+    Time GetTlsRemainder(CryptoOperation part, double quantile) const;
 
     /// @return whether the profile knows the cost of @p operation.
     bool Has(CryptoOperation operation) const;
@@ -275,14 +318,24 @@ class CryptoProfile
         double perByte;              //!< [ns/B] at factor 1
         std::vector<double> factors; //!< of fixed + perByte * bytes, one at each of m_levels
         CostOrigin origin;
+        std::string library;
     };
 
     /// By CryptoOperation, then by key size.
     using Rows = std::array<std::vector<Row>, CRYPTO_OPERATIONS.size()>;
 
+    /// By operation and by size, as GetCost takes it. An entry without a size covers the others.
+    using GivenTimes = std::map<std::pair<CryptoOperation, std::optional<uint64_t>>, Time>;
+
     explicit CryptoProfile(const ProfileFile& file);
     void ReadRsa(const ProfileValue& sizes, std::vector<Row>& rows);
     Row ReadRow(const ProfileValue& value, CostKind kind) const;
+
+    /// Adds the parts of the remainder of a TLS handshake that @p rows lack.
+    static void EstimateTlsRemainder(Rows& rows);
+
+    /// @return the time that the user gives for an operation, if there is one.
+    std::optional<Time> FindGiven(CryptoOperation operation, uint64_t size) const;
 
     /// @return the factor of @p row at @p quantile.
     double GetFactor(const Row& row, double quantile) const;
@@ -297,6 +350,7 @@ class CryptoProfile
     std::string m_digest;
     std::vector<double> m_levels;         //!< quantiles at which the factors are given, ascending
     std::shared_ptr<const Rows> m_rows;
+    std::shared_ptr<const GivenTimes> m_given;    //!< null: there are none
     std::shared_ptr<ChargedOperations> m_charged; //!< null: nothing is recorded
     uint32_t m_minRsaBits{0};             //!< smallest key size with all RSA costs
     uint32_t m_maxRsaBits{0};             //!< largest key size with all RSA costs

@@ -23,11 +23,13 @@ namespace iotledger
 namespace
 {
 
-/// @return whether a protocol can name an operation. Those of sockets are the transport's.
+/// @return whether a protocol can name an operation. Those of sockets are the transport's, and
+/// the remainder of a handshake is no operation.
 bool
 CanBeNamed(CryptoOperation operation)
 {
-    return operation != CryptoOperation::SOCKET_READ && operation != CryptoOperation::SOCKET_WRITE;
+    return operation != CryptoOperation::SOCKET_READ &&
+           operation != CryptoOperation::SOCKET_WRITE && !IsTlsRemainder(operation);
 }
 
 /// @return the words of a term, without its multiplication signs. Digits at its start are a word.

@@ -63,7 +63,8 @@ class CalibrationRun
             }
         }
         const auto isMissing = [&known](const CryptoOperationEntry& entry) {
-            return !IsPostQuantum(entry.operation) && !(known && known->Has(entry.operation));
+            return !IsPostQuantum(entry.operation) && !IsTlsRemainder(entry.operation) &&
+                   !(known && known->Has(entry.operation));
         };
         // If nothing else is missing, an OpenSSL without ML-KEM is refused here.
         if (!options.openssl.empty() || PostQuantumWorkload::IsInOwnOpenssl() ||

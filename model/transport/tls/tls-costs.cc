@@ -87,6 +87,7 @@ TlsCosts::AddMessage(const SharedBytes& message, bool isSent)
         AddServerHello(isSent);
         break;
     case TlsHandshakeType::CERTIFICATE:
+        m_isFull = true;
         if (!isSent)
         {
             AddCertificates(unpacked->body);
@@ -121,6 +122,7 @@ TlsCosts::AddMessage(const SharedBytes& message, bool isSent)
         if (isSent)
         {
             AddTicket(unpacked->body.GetSize(), CryptoOperation::AES_256_CBC_ENCRYPT);
+            AddTicketRemainder();
         }
         break;
     default:
@@ -181,6 +183,11 @@ void
 TlsCosts::AddHmacs(uint32_t count, uint64_t bytes)
 {
     const double quantile = m_crypto->DrawQuantile();
+    if (m_crypto->GetProfile().GetOrigin(CryptoOperation::HMAC_SHA_256, bytes) == CostOrigin::GIVEN)
+    {
+        Charge(CryptoOperation::HMAC_SHA_256, bytes, static_cast<int>(count), quantile);
+        return;
+    }
     Charge(CryptoOperation::SHA_256, BLOCK + bytes, static_cast<int>(count), quantile);
     Charge(CryptoOperation::SHA_256, BLOCK + 32, static_cast<int>(count), quantile);
 }
@@ -302,12 +309,17 @@ TlsCosts::AddServerHello(bool isSent)
 void
 TlsCosts::AddFinished(bool isSent)
 {
+    const bool isFirst = !std::exchange(m_hasFinished, true);
+    if (isFirst)
+    {
+        AddHandshakeRemainder();
+    }
     if (m_settings.version == TlsVersion::TLS_1_3)
     {
         AddHmacs(isSent == m_isServer ? SERVER_FINISHED : CLIENT_FINISHED);
         return;
     }
-    if (!std::exchange(m_hasKeys, true))
+    if (isFirst)
     {
         AddHmacs(GetKeyBlock(m_settings.suite));
     }
@@ -330,6 +342,36 @@ TlsCosts::AddSigned(const TlsMessage& message, bool isSent)
     if (signature)
     {
         AddSignature(signature->scheme, signature->value.GetSize(), isSent);
+    }
+}
+
+void
+TlsCosts::AddRemainder(CryptoOperation part)
+{
+    const auto& profile = m_crypto->GetProfile();
+    m_cost += profile.GetTlsRemainder(part, profile.Has(part) ? m_crypto->DrawQuantile() : 0);
+}
+
+void
+TlsCosts::AddHandshakeRemainder()
+{
+    if (m_isFull)
+    {
+        AddRemainder(m_isServer ? CryptoOperation::TLS_SERVER_FULL
+                                : CryptoOperation::TLS_CLIENT_FULL);
+        return;
+    }
+    AddRemainder(m_isServer ? CryptoOperation::TLS_SERVER_RESUMED
+                            : CryptoOperation::TLS_CLIENT_RESUMED);
+    AddTicketRemainder(); // of the ticket that was accepted
+}
+
+void
+TlsCosts::AddTicketRemainder()
+{
+    if (m_isServer && m_settings.clientAuthentication)
+    {
+        AddRemainder(CryptoOperation::TLS_TICKET_CERTIFICATE);
     }
 }
 

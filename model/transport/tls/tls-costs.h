@@ -43,9 +43,14 @@ class TlsCostObserver : public Object
  *   revocation lists, the peer's own certificate costs twice as much, as it is looked up there;
  * - the transcript's hash, SHA-256 over each message, and the key schedule, by its number of HMACs
  *   (RFC 2104: two hashes each): RFC 8446, section 7.1, and RFC 5246, sections 5 and 6.3. SHA-384
- *   is taken to cost what SHA-256 does;
+ *   is taken to cost what SHA-256 does. If the user gives the time of an HMAC, that is charged;
  * - tickets: AES-256-CBC and an HMAC (RFC 5077, section 4) at the server;
  * - every protected record: AES-GCM by its bytes.
+ *
+ * A library takes longer than these operations. If the profile has this remainder, each end is
+ * charged it once, for a full or a resumed handshake, at the first Finished message. A server that
+ * authenticates its clients is charged a further part for each ticket that it issues or accepts,
+ * because OpenSSL decodes the certificate in it. TlsCostObserver is not told of the remainder.
  */
 class TlsCosts
 {
@@ -78,6 +83,9 @@ class TlsCosts
     void AddFinished(bool isSent);
     void AddTicket(uint64_t size, CryptoOperation operation);
     void AddSigned(const TlsMessage& message, bool isSent);
+    void AddRemainder(CryptoOperation part);
+    void AddHandshakeRemainder();
+    void AddTicketRemainder();
 
     Ptr<Crypto> m_crypto;
     Ptr<TlsCostObserver> m_observer; //!< may be null
@@ -85,8 +93,9 @@ class TlsCosts
     TlsGroup m_group; //!< the group that the client prefers
     bool m_isServer;
     bool m_looksUpRevocation;
-    bool m_hasKeys{false}; //!< TLS 1.2: the key block has been counted
-    bool m_protects[2]{};  //!< TLS 1.2: change_cipher_spec was received, sent
+    bool m_isFull{false};      //!< a Certificate message has passed, so no session is resumed
+    bool m_hasFinished{false}; //!< a Finished message has passed
+    bool m_protects[2]{};      //!< TLS 1.2: change_cipher_spec was received, sent
     Time m_cost;
 };
 
