@@ -9,6 +9,7 @@
 #include "ns3/run-rows.h"
 #include "ns3/simulator.h"
 
+#include <algorithm>
 #include <cmath>
 #include <utility>
 
@@ -76,7 +77,9 @@ WaitRecorder::EndPeriod()
         WaitRow row;
         QueueTotals sums;
         const std::string* slowest = nullptr;
+        const std::string* fullest = nullptr;
         double most = 0;
+        uint64_t mostDrops = 0;
         for (auto& member : group.members)
         {
             const QueueTotals totals = group.read(member.number);
@@ -90,7 +93,15 @@ WaitRecorder::EndPeriod()
                 most = added;
                 slowest = member.name;
             }
+            const uint64_t dropped = totals.drops - std::min(member.drops, totals.drops);
+            member.drops = totals.drops;
+            if (dropped > mostDrops)
+            {
+                mostDrops = dropped;
+                fullest = member.name;
+            }
         }
+        slowest = slowest ? slowest : fullest;
         const QueueTotals before = std::exchange(group.before, sums);
         if (!slowest)
         {

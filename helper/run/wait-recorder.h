@@ -27,7 +27,7 @@ namespace iotledger
  * @brief Sums the QueueTotals of a run over each period, for waits.csv.
  *
  * Each queue is declared with the scenario key that relieves it. Queues of one kind, role and key
- * are a group, which has a row for each period in which work spent time in it. LoadRecorder says
+ * are a group, which has a row for each period in which it held or dropped work. LoadRecorder says
  * when a period ends, and declares the cores, disks and links.
  */
 class WaitRecorder
@@ -49,6 +49,7 @@ class WaitRecorder
         const std::string* name; //!< of its node; it must outlive the recording
         std::size_t number;      //!< what the group's Reader gets
         double spent{0};         //!< [steps of Time] waited and served before this period
+        uint64_t drops{0};       //!< before this period
     };
 
     explicit WaitRecorder(uint64_t run);

@@ -98,6 +98,8 @@ GetDiagnosticCodes()
             "The scenario cannot have a metric that 'answer' or 'best' names."},
         {Code::SHORT_TIMEOUT, "short-timeout",
             "A timeout is shorter than the computation that it waits for."},
+        {Code::LOST_FRAGMENTS, "lost-fragments",
+            "A run has lost whole datagrams because some of their IP fragments were lost."},
     };
     // clang-format on
     return codes;

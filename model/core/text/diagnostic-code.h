@@ -72,6 +72,7 @@ enum class DiagnosticCode : uint8_t
     ASSUMED_UNIT,
     UNAVAILABLE_METRIC,
     SHORT_TIMEOUT,
+    LOST_FRAGMENTS,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger

@@ -280,6 +280,29 @@ FlowNetwork::Enqueue(uint32_t link, const Train& train, int64_t ready, const Bus
     return true;
 }
 
+uint32_t
+FlowNetwork::CountOverflow(uint32_t link,
+                           const Train& train,
+                           int64_t arrived,
+                           const Busy& served) const
+{
+    const Change* limit = HasChanged() ? FindLimit(link, arrived) : nullptr;
+    const auto countBytesUntil = [&](int64_t time) {
+        time = std::max(time, arrived);
+        return limit ? limit->CountBytes(arrived, time)
+                     : static_cast<double>(time - arrived) / m_links[link].stepsPerByte;
+    };
+    // The queue is longest when the last fragment arrives. The crowd has the datagram already.
+    const Crowd& crowd = m_crowds[link];
+    const uint64_t others = crowd.packets - train.packets;
+    const uint64_t meanSize = others > 0 ? (crowd.bytes - train.total) / others : train.largest;
+    const double bytesAhead = countBytesUntil(served.begin);
+    const double ownBytes = countBytesUntil(served.end) - bytesAhead - train.last;
+    const double packets = bytesAhead / static_cast<double>(meanSize) + ownBytes / train.largest;
+    const double excess = std::ceil(packets - m_links[link].queue);
+    return static_cast<uint32_t>(std::clamp<double>(excess, 0, train.packets));
+}
+
 template <bool IS_PLAIN>
 FlowNetwork::Passage
 FlowNetwork::Follow(const Route& route, const Train& train)
@@ -335,8 +358,18 @@ FlowNetwork::Follow(const Route& route, const Train& train)
             ++m_totals[place].drops;
             break;
         }
+        if (!isOne && train.isDatagram && link.queue != UNLIMITED)
+        {
+            dropped = CountOverflow(place, train, last, {start, start + duration});
+            duration -= duration * dropped / train.packets;
+        }
         link.Reserve({start, start + duration}, now);
         m_totals[place].Add(start - queued);
+        if (dropped > 0)
+        {
+            ++m_totals[place].drops;
+            break;
+        }
         int64_t delay = link.delay;
         int64_t pauses = 0; // between the packets
         if (hasRadio)

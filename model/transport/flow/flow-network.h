@@ -66,6 +66,7 @@ class FlowNetwork : public Object
         uint32_t largest; //!< of the first packet
         uint32_t last;    //!< of the last packet
         uint64_t total;
+        bool isDatagram{false}; //!< its packets are IP fragments, which no window spaces out
     };
 
     /// The links from one node to another, at most: up, two between switches, down.
@@ -265,6 +266,13 @@ class FlowNetwork : public Object
     /// Adds a train to the queue of a port, unless that is full. @return whether it had room
     /// @param ready when it arrives @param served when the link is to send it
     bool Enqueue(uint32_t link, const Train& train, int64_t ready, const Busy& served);
+
+    /// @return how many fragments of a datagram find no room in the queue of a port
+    /// @param arrived when its last fragment does @param served when the link is to send it
+    uint32_t CountOverflow(uint32_t link,
+                           const Train& train,
+                           int64_t arrived,
+                           const Busy& served) const;
 
     Passage SendInVain(const Route& route, const Train& train); //!< as its way is down or cut
     void AcknowledgeAtRadios(uint32_t from, uint32_t to, const Time& wait); //!< see Count

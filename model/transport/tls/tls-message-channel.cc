@@ -98,6 +98,12 @@ TlsMessageChannel::SetVersion(TlsVersion version)
     m_summary.version = version;
 }
 
+void
+TlsMessageChannel::SetWriteCost(std::function<Time(uint64_t)> cost)
+{
+    m_writeCost = std::move(cost);
+}
+
 Time
 TlsMessageChannel::GetBegun() const
 {
@@ -246,7 +252,16 @@ TlsMessageChannel::Run(uint64_t paidBytes)
 {
     auto progress = m_engine->TakeProgress();
     m_hasAllFlights = m_hasAllFlights || progress.isCompleted;
-    const Time cost = progress.cost;
+    Time cost = progress.cost;
+    if (m_writeCost && !progress.records.empty())
+    {
+        uint64_t bytes = 0;
+        for (const auto& record : progress.records)
+        {
+            bytes += record.GetSize();
+        }
+        cost += m_writeCost(bytes);
+    }
     Pay(cost, [this, progress = std::move(progress), paidBytes] {
         m_backlog -= paidBytes;
         Apply(progress);

@@ -71,6 +71,8 @@ class TlsMessageChannel : public LayeredChannel
     void SetVersion(TlsVersion version); //!< for the summary
     Time GetBegun() const;               //!< when the transport was connected
 
+    void SetWriteCost(std::function<Time(uint64_t)> cost); //!< before Open; see TlsTransport
+
     /// @return the other end's certificate (DER); empty if it has shown none, or TLS is modelled
     SharedBytes GetPeerCertificate() const;
 
@@ -105,16 +107,17 @@ class TlsMessageChannel : public LayeredChannel
     std::shared_ptr<TlsEndpoint> m_endpoint;
     std::unique_ptr<TlsEngine> m_engine;
     Ptr<Strand> m_strand;
+    std::function<Time(uint64_t)> m_writeCost; //!< may be null
     std::unique_ptr<MessageAssembler> m_assembler;
     Observer m_observer;
     TlsHandshakeSummary m_summary{};
     Time m_begun;
     std::vector<SharedBytes> m_waiting; //!< messages that wait for the handshake
-    uint64_t m_backlog{0};             //!< [B] waiting or being encrypted
-    bool m_hasAllFlights{false};       //!< the handshake is completed once its work is paid
-    bool m_isOpen{false};              //!< the handshake is completed
-    bool m_isClosing{false};           //!< Close was called
-    bool m_peerHasClosed{false};       //!< by close_notify
+    uint64_t m_backlog{0};              //!< [B] waiting or being encrypted
+    bool m_hasAllFlights{false};        //!< the handshake is completed once its work is paid
+    bool m_isOpen{false};               //!< the handshake is completed
+    bool m_isClosing{false};            //!< Close was called
+    bool m_peerHasClosed{false};        //!< by close_notify
     bool m_hasEnded{false};
 };
 

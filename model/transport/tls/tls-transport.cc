@@ -155,6 +155,12 @@ TlsTransport::SetCredentials(TlsCredentials credentials)
     m_credentials = std::move(credentials);
 }
 
+void
+TlsTransport::SetWriteCost(std::function<Time(uint64_t)> cost)
+{
+    m_writeCost = std::move(cost);
+}
+
 Ptr<MessageChannel>
 TlsTransport::Connect(Ptr<Node> node,
                       const Address& remote,
@@ -167,6 +173,7 @@ TlsTransport::Connect(Ptr<Node> node,
         channel,
         [] {},
         [] {});
+    channel->SetWriteCost(m_writeCost);
     channel->Open(m_below->Connect(node, remote, std::make_shared<TlsRecordFraming>()),
                   endpoint,
                   endpoint->MakeClient(remote),
@@ -310,6 +317,7 @@ TlsTransport::Accept(ListenerKey key,
         [this, number] { m_handshaking.erase(number); });
     const auto endpoint = GetEndpoint();
     const auto strand = m_threads.empty() ? m_strand : m_threads[number % m_threads.size()];
+    channel->SetWriteCost(m_writeCost);
     channel->Open(below, endpoint, endpoint->MakeServer(), true, strand, std::move(framing));
     if (m_handshakeTimeout.IsStrictlyPositive())
     {

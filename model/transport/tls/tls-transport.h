@@ -61,6 +61,10 @@ class TlsTransport : public Transport
     void SetStrand(Ptr<Strand> strand);      //!< does the work; null: nothing costs time
     void SetCredentials(TlsCredentials credentials);
 
+    /// Has each write to the transport below cost CPU time. By default it costs none, since an
+    /// application pays for its own writes. @param cost takes the size [B]
+    void SetWriteCost(std::function<Time(uint64_t)> cost);
+
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
                                 std::shared_ptr<const MessageFraming> framing) override;
@@ -128,7 +132,8 @@ class TlsTransport : public Transport
     Ptr<Transport> m_below;
     Ptr<Crypto> m_crypto;
     Ptr<Strand> m_strand;
-    std::vector<Ptr<Strand>> m_threads; //!< of a server; none: m_strand does all
+    std::function<Time(uint64_t)> m_writeCost; //!< may be null
+    std::vector<Ptr<Strand>> m_threads;        //!< of a server; none: m_strand does all
     TlsCredentials m_credentials;
     std::shared_ptr<TlsEndpoint> m_endpoint; //!< null until needed: the settings are fixed then
     std::map<ListenerKey, Listener> m_listeners;
