@@ -21,7 +21,7 @@ class Traces:
     export_blocks: bool = False
 
     @classmethod
-    def chosen(cls, pcap: bool | str | Iterable[str], netanim: bool, messages: bool,
+    def chosen(cls, scenario: Any, pcap: bool | str | Iterable[str], netanim: bool, messages: bool,
                export_blocks: bool = False) -> Traces:
         """As users say it: pcap of all nodes, of none, or of those given. @throws ScenarioError"""
         from .. import _core
@@ -29,7 +29,7 @@ class Traces:
         if isinstance(pcap, bool):
             return cls(("*",) if pcap else (), netanim, messages, export_blocks)
         globs = (pcap,) if isinstance(pcap, str) else tuple(pcap)
-        _core.check_nodes(list(globs), "pcap")
+        _core.check_nodes(list(globs), "pcap", scenario)
         return cls(globs, netanim, messages, export_blocks)
 
     def check(self, scenario: Any) -> None:

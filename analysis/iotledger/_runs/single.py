@@ -127,7 +127,7 @@ class Simulation(Controls):
         scenario = Scenario.of(scenario, devices)
         if run < 1:
             raise ValueError(f"run: expected a whole number from 1, got '{run}'")
-        traces = Traces.chosen(pcap, netanim, messages, export_blocks)
+        traces = Traces.chosen(scenario.core, pcap, netanim, messages, export_blocks)
         traces.check(scenario.core)
         conditions.refuse_errors(scenario)
         point = scenario.at_point({})

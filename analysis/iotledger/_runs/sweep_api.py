@@ -103,7 +103,7 @@ def sweep(
         scenario.set("precision", precision)
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
     folder = Path(temporary.name if temporary else out or "")
-    traces = Traces.chosen(pcap, netanim, messages, export_blocks)
+    traces = Traces.chosen(scenario.core, pcap, netanim, messages, export_blocks)
     planner = partial(
         make_plan,
         scenario.core,
