@@ -17,23 +17,35 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+/// @return the settings of which one makes the keys of network.tls matter.
+std::vector<KeyCondition>
+ListTlsConditions()
+{
+    return {{"network.transport", "tls"}, {"authentication.scheme", "tls"}};
+}
+
+} // namespace
+
 /// The keys of TLS that a ledger does not use, since its nodes have certificates of their own.
 SectionDescription
 DescribeCertificates()
 {
     using namespace keytable;
-    const KeyCondition tls{"network.transport", "tls"};
+    const auto tls = ListTlsConditions();
     SectionDescription section{"certificates", {}};
     section.canBeCut = true;
     // clang-format off
     section.keys = {
         Attribute("network.tls.certificate", "TlsProvisioning", "Certificate")
             .WithChoices({"ecdsa-p256", "rsa-2048", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87"})
-            .OnlyWith({tls}).Needs(TlsConnection()),
-        Attribute("network.tls.chain", "TlsProvisioning", "Chain").OnlyWith({tls})
+            .OnlyWith(tls).Needs(TlsConnection()),
+        Attribute("network.tls.chain", "TlsProvisioning", "Chain").OnlyWith(tls)
             .Needs(TlsConnection()),
         Attribute("network.tls.lastingTicketKey", "TlsTransport", "LastingTicketKey")
-            .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}).Needs(TlsConnection())
+            .OnlyWith(tls).OnlyWith({{"network.tls.resumption", "true"}}).Needs(TlsConnection())
             .AsTimer(),
     };
     // clang-format on
@@ -47,7 +59,7 @@ DescribeNetwork()
     using namespace keytable;
     SectionDescription section{"network", {}};
     section.canBeCut = true;
-    const KeyCondition tls{"network.transport", "tls"};
+    const auto tls = ListTlsConditions();
     const KeyCondition sites{"network.topology.type", "sites"};
     const auto globs = "names or globs of nodes such as broker, device1*, peer1.org1 or orderer*";
     const FactorRule ifLimited = [](const FactorContext& link) {
@@ -100,18 +112,18 @@ DescribeNetwork()
             "Transport protocol of the connections: plain TCP, or TLS over TCP.")
             .WithChoices({"tcp", "tls"}).Needs(ChosenTransport()),
         Attribute("network.tls.version", "TlsTransport", "Version").WithChoices({"1.2", "1.3"})
-            .OnlyWith({tls}).Needs(TlsConnection()),
+            .OnlyWith(tls).Needs(TlsConnection()),
         Attribute("network.tls.cipherSuite", "TlsTransport", "CipherSuite")
-            .WithChoices({"aes-128-gcm", "aes-256-gcm"}).OnlyWith({tls}).Needs(TlsConnection()),
+            .WithChoices({"aes-128-gcm", "aes-256-gcm"}).OnlyWith(tls).Needs(TlsConnection()),
         Attribute("network.tls.group", "TlsTransport", "Group").WithChoices({"x25519", "p-256",
             "x25519-ml-kem-768", "p-256-ml-kem-768", "ml-kem-512", "ml-kem-768", "ml-kem-1024"})
-            .OnlyWith({tls}).Needs(TlsConnection()),
-        Attribute("network.tls.mutual", "TlsTransport", "ClientAuthentication").OnlyWith({tls})
+            .OnlyWith(tls).Needs(TlsConnection()),
+        Attribute("network.tls.mutual", "TlsTransport", "ClientAuthentication").OnlyWith(tls)
             .Needs(TlsConnection()),
-        Attribute("network.tls.resumption", "TlsTransport", "Resumption").OnlyWith({tls})
+        Attribute("network.tls.resumption", "TlsTransport", "Resumption").OnlyWith(tls)
             .AsSetting("TLS session resumption", ifReconnecting).Needs(TlsConnection()).AsTimer(),
         Attribute("network.tls.ticketLifetime", "TlsTransport", "TicketLifetime")
-            .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}).Needs(TlsConnection())
+            .OnlyWith(tls).OnlyWith({{"network.tls.resumption", "true"}}).Needs(TlsConnection())
             .AsTimer(),
         Own("network.topology.type", Form::CHOICE, "tree",
             "Network topology: a single switch (star), access switches around a core switch "

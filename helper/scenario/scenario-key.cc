@@ -253,9 +253,17 @@ ScenarioKey::FindUnmet(const ScenarioValue& map, const std::set<std::string>& as
         return !value || assumed.count(condition.key) > 0 ||
                (value->text == condition.value) != condition.isExcluded;
     };
+    // A condition on a section that the scenario lacks is no alternative to the others.
+    const auto applies = [&map](const KeyCondition& condition) {
+        return map.Find(condition.key.substr(0, condition.key.find('.'))) != nullptr;
+    };
+    const auto isMet = [&](const KeyCondition& condition) {
+        return applies(condition) && holds(condition);
+    };
     for (const auto& conditions : m_conditions)
     {
-        if (std::none_of(conditions.begin(), conditions.end(), holds))
+        if (std::any_of(conditions.begin(), conditions.end(), applies) &&
+            std::none_of(conditions.begin(), conditions.end(), isMet))
         {
             return &conditions;
         }

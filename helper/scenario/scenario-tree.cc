@@ -45,6 +45,10 @@ ExplainNoEffect(const ScenarioKey& key,
     std::string reason;
     for (const auto& [other, value, isExcluded] : *conditions)
     {
+        if (!map.FindPath(other)) // of a section that the scenario lacks
+        {
+            continue;
+        }
         reason += !reason.empty() ? " or " : isExcluded ? "no effect with " : "no effect without ";
         reason.append(other).append(": ").append(value);
     }
