@@ -132,6 +132,8 @@ DescribeAuthentication()
     const auto arrivals = ListSectionArrivalKeys("authentication", "authentications");
     section.keys.insert(section.keys.end(), arrivals.begin(), arrivals.end());
     section.tables = {AuthenticationRow::Describe(),
+                      AuthenticationBytesRow::Describe(),
+                      AuthenticationEnergyRow::Describe(),
                       SchemeStepRow::Describe(),
                       SchemeOperationRow::Describe()};
     section.brings = {"certificates"};
@@ -193,13 +195,67 @@ AuthenticationRow::Describe()
 }
 
 const ResultTable&
+AuthenticationBytesRow::Describe()
+{
+    using Row = AuthenticationBytesRow;
+    // clang-format off
+    static const auto table = DescribeTable("authentication_bytes", ResultTable::Join::APPEND,
+        "One row per run with the IP bytes of its authentications, and two more if TLS resumed a "
+        "session.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("scheme", &Row::scheme, "", "Name of the scheme in scheme_steps.csv."),
+        Column("covers", &Row::covers, "",
+            "all (every authentication, even if it failed); or full or resumed (the successful "
+            "handshakes of that kind during which their device had no other in flight)."),
+        Column("authentications", &Row::authentications, "", "Their number."),
+        Column("ip_bytes", &Row::bytes, "B",
+            "Size of the IP packets that the parties sent for them until the run ended, and with "
+            "MQTT also of those that the broker sent to the parties. TCP's own segments, session "
+            "tickets, lost packets and retransmissions count. The setup before a node's first "
+            "authentication does not, nor do MQTT's pings and reconnections between "
+            "authentications."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+AuthenticationEnergyRow::Describe()
+{
+    using Row = AuthenticationEnergyRow;
+    // clang-format off
+    static const auto table = DescribeTable("authentication_energy", ResultTable::Join::APPEND,
+        "One row per party, with the energy that the run's authentications added to what its nodes "
+        "use without them. The setup before a node's first authentication does not count, nor do "
+        "MQTT's pings and reconnections between authentications.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("party", &Row::party, "", "Name of the party."),
+        Column("nodes", &Row::nodes, "", "Number of its nodes."),
+        Column("authentications", &Row::authentications, "",
+            "Number of all authentications of the run, even if they failed."),
+        Column("busy_j", &Row::busy, "J",
+            "Energy of the nodes' own CPU time, above the idle power. Other programs on a shared "
+            "host do not count. Empty if no host of the party has power figures."),
+        Column("radio_j", &Row::radio, "J",
+            "Energy of the bytes, of wake-ups, and of the time for which the radios were active or "
+            "awake, less the listening that they would have done anyway. The time until a radio "
+            "sleeps again counts, even after the run's end. Empty if it is unknown."),
+        Column("added_j", &Row::added, "J",
+            "Sum of busy_j and radio_j. Empty unless busy_j is known."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
 SchemeStepRow::Describe()
 {
     using Row = SchemeStepRow;
     // clang-format off
     static const auto table = DescribeTable("scheme_steps", ResultTable::Join::APPEND,
         "One row per step of each of authentication.schemes, and of tls if the run simulates it. A "
-        "step of tls is a flight of a full handshake.", {
+        "step of tls is a flight of a full handshake. With network.tls.resumption, the scheme "
+        "'tls, resumed' has the flights of a resumed one.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("scheme", &Row::scheme, "", "Name of the scheme."),
         Column("step", &Row::step, "", "Number of the step, from 1."),
@@ -215,7 +271,9 @@ SchemeStepRow::Describe()
         Column("opens_connection", &Row::opensConnection, "",
             "1 if the scheme's latency includes opening a TCP connection, and otherwise 0."),
         Column("simulated", &Row::isSimulated, "",
-            "1 if the run simulates this scheme, and otherwise 0."),
+            "1 for the scheme that authentication.scheme selects, and otherwise 0."),
+        Column("resumes", &Row::resumes, "",
+            "For a resumed handshake, the scheme of the full one. Otherwise empty."),
     });
     // clang-format on
     return table;
@@ -240,6 +298,9 @@ SchemeOperationRow::Describe()
             "Where the cost comes from: measured, published or estimated for the profile, or given "
             "by the scenario."),
         Column("profile", &Row::profile, "", "Name of the host's profile."),
+        Column("library", &Row::library, "",
+            "For a public-key operation, the library whose cost the profile has. Empty for other "
+            "operations, and for a given time."),
     });
     // clang-format on
     return table;

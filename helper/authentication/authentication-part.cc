@@ -5,6 +5,7 @@
  */
 
 #include "ns3/arrival-schedule.h"
+#include "ns3/authentication-meter.h"
 #include "ns3/authentication-recorder.h"
 #include "ns3/authentication-rows.h"
 #include "ns3/authentication-section.h"
@@ -84,6 +85,7 @@ class AuthenticationPart : public SimulationPart
                                                             !isTls && m_options->transport == "udp",
                                                             m_options->connection == "new"},
                            [this](bool isTimeout) { HandleEnded(isTimeout); });
+        InstallMeter();
         for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
         {
             auto local = m_layout->GetNodes(party).begin();
@@ -114,6 +116,7 @@ class AuthenticationPart : public SimulationPart
     void Start(std::function<void()> ended) override
     {
         m_ended = std::move(ended);
+        m_meter->Start();
         ScheduleTask(Time(), [this] { StartPrograms(); });
     }
 
@@ -135,6 +138,7 @@ class AuthenticationPart : public SimulationPart
     void Finish() override
     {
         m_recorder->AddEvents(m_network.events);
+        m_meter->Finish();
     }
 
     void Write(const std::string& folder) const override
@@ -142,6 +146,7 @@ class AuthenticationPart : public SimulationPart
         auto table = MakeCsvTable(AuthenticationRow::Describe());
         m_recorder->AddRows(table, m_network.run);
         table.Write(folder + "/authentications.csv");
+        m_meter->Write(folder);
     }
 
     void Dispose() override
@@ -216,6 +221,19 @@ class AuthenticationPart : public SimulationPart
         return std::make_shared<SchemeLayout>(m_scheme, std::move(nodes), device - parties.begin());
     }
 
+    void InstallMeter()
+    {
+        m_meter = std::make_unique<AuthenticationMeter>(m_network, m_layout, m_settings.chosen);
+        m_recorder->SetListener(*m_meter);
+        for (const auto& [party, environments] : m_environments)
+        {
+            for (const auto& placed : environments)
+            {
+                m_meter->AddNode(party, placed.node, placed.machine.host);
+            }
+        }
+    }
+
     /// @return how many random streams it took.
     int64_t InstallArrivals(int64_t first)
     {
@@ -237,16 +255,18 @@ class AuthenticationPart : public SimulationPart
     {
         if (m_network.faults.IsEmpty())
         {
-            return environment.machine.host;
+            return m_meter->WatchWork(*environment.node, environment.machine.host);
         }
-        return CreateObject<Process>(environment.machine.host);
+        return m_meter->WatchWork(*environment.node,
+                                  CreateObject<Process>(environment.machine.host));
     }
 
     /// @return what runs the steps of an MQTT client in turn with its reads and writes.
     Ptr<Executor> MakeLoop(const Environment& environment, const std::string& party) const
     {
         const auto& host = environment.machine.host;
-        const auto loop = CreateObject<ProgramLoop>(host, host, environment.strand);
+        const auto processor = m_meter->WatchWork(*environment.node, host);
+        const auto loop = CreateObject<ProgramLoop>(host, processor, environment.strand);
         auto& load = m_network.load;
         const auto getLoad = [loop] { return ResourceLoad{Time(), loop->GetWait()}; };
         const auto getTotals = [loop] { return loop->GetTotals(); };
@@ -301,9 +321,9 @@ class AuthenticationPart : public SimulationPart
         }
         // As with the default of traffic.startSpread.
         client->SetStartTime(Seconds(random.GetValue()));
-        m_network.connections.Watch(client,
-                                    environment.name,
-                                    m_mqtt->GetBrokers()[environment.broker].environment.name);
+        const auto& broker = m_mqtt->GetBrokers()[environment.broker].environment;
+        m_network.connections.Watch(client, environment.name, broker.name);
+        m_meter->WatchClient(*environment.node, *client, environment.strand, broker.node);
         return std::make_unique<MqttCarrier>(client, local, qos);
     }
 
@@ -457,6 +477,7 @@ class AuthenticationPart : public SimulationPart
     std::map<std::string, std::vector<Environment>> m_environments; //!< by party
     std::shared_ptr<const SchemeLayout> m_layout;
     std::optional<AuthenticationRecorder> m_recorder;
+    std::unique_ptr<AuthenticationMeter> m_meter;
     Ptr<TlsProvisioning> m_tls;       //!< null: the scheme is another
     std::vector<Member> m_members;    //!< in the order of the parties
     std::vector<Arrivals> m_arrivals; //!< by device

@@ -39,6 +39,12 @@ AuthenticationRecorder::AuthenticationRecorder(Settings settings, std::function<
 }
 
 void
+AuthenticationRecorder::SetListener(Listener& listener)
+{
+    m_listener = &listener;
+}
+
+void
 AuthenticationRecorder::HandleStarted(uint32_t session)
 {
     Record& record = m_records.emplace_back(Record{GetNow()});
@@ -48,6 +54,10 @@ AuthenticationRecorder::HandleStarted(uint32_t session)
     if (!m_timeout.IsSet())
     {
         PlanTimeout();
+    }
+    if (m_listener)
+    {
+        m_listener->HandleStarted(record);
     }
     if (auto* causes = CauseObserver::Get())
     {
@@ -194,6 +204,10 @@ AuthenticationRecorder::End(InFlight::iterator progress, Outcome outcome)
     record.end = GetNow();
     record.outcome = outcome;
     m_inFlight.erase(progress);
+    if (m_listener)
+    {
+        m_listener->HandleEnded(record);
+    }
     if (auto* causes = CauseObserver::Get())
     {
         causes->End(m_settings.layout->FindDevice(record.session).id, "operation", &record);

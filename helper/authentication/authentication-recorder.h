@@ -55,6 +55,15 @@ class AuthenticationRecorder : public AuthenticationObserver
         std::optional<bool> isResumed{}; //!< only a complete TLS handshake has it
     };
 
+    /// Is told of each authentication. A record stays in its place.
+    class Listener
+    {
+      public:
+        virtual ~Listener() = default;
+        virtual void HandleStarted(const Record& record) = 0;
+        virtual void HandleEnded(const Record& record) = 0;
+    };
+
     struct Settings
     {
         std::string scheme;
@@ -68,6 +77,8 @@ class AuthenticationRecorder : public AuthenticationObserver
 
     /// @param ended is called after each end, with whether it was a timeout; may be null
     AuthenticationRecorder(Settings settings, std::function<void(bool isTimeout)> ended);
+
+    void SetListener(Listener& listener); //!< before the first authentication
 
     void HandleStarted(uint32_t session) override;
     void HandleTurnBegun(uint32_t session) override;
@@ -106,6 +117,7 @@ class AuthenticationRecorder : public AuthenticationObserver
 
     Settings m_settings;
     std::function<void(bool isTimeout)> m_ended;
+    Listener* m_listener{nullptr};
     std::deque<Record> m_records;
     InFlight m_inFlight;
     std::size_t m_oldest{0}; //!< place in m_records before which all have ended

@@ -38,9 +38,37 @@ struct AuthenticationRow
     std::optional<uint64_t> isResumed{};
 };
 
+/// A row of authentication_bytes.csv. Internal.
+struct AuthenticationBytesRow
+{
+    static const ResultTable& Describe(); //!< in authentication-keys.cc
+
+    uint64_t run{0};
+    std::string_view scheme;
+    std::string_view covers;
+    uint64_t authentications{0};
+    uint64_t bytes{0};
+};
+
+/// A row of authentication_energy.csv. Internal.
+struct AuthenticationEnergyRow
+{
+    static const ResultTable& Describe(); //!< in authentication-keys.cc
+
+    uint64_t run{0};
+    std::string_view party;
+    uint64_t nodes{0};
+    uint64_t authentications{0};
+    std::optional<double> busy{};
+    std::optional<double> radio{};
+    std::optional<double> added{};
+};
+
 /// A row of scheme_steps.csv. Internal.
 struct SchemeStepRow
 {
+    static constexpr const char* RESUMED_TLS = "tls, resumed"; //!< the scheme of such a handshake
+
     static const ResultTable& Describe(); //!< in authentication-keys.cc
 
     uint64_t run{0};
@@ -54,6 +82,7 @@ struct SchemeStepRow
     std::string transport{};
     uint64_t opensConnection{0};
     uint64_t isSimulated{0};
+    std::string resumes{};
 };
 
 /// A row of scheme_operations.csv. Internal.
@@ -70,6 +99,7 @@ struct SchemeOperationRow
     TimeCell time;
     std::string_view origin;
     std::string profile;
+    std::string library{};
 };
 
 } // namespace iotledger

@@ -12,6 +12,7 @@
 #include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/operation-cost.h"
+#include "ns3/operation-name.h"
 #include "ns3/scenario-point.h"
 #include "ns3/tls-flights.h"
 #include "ns3/tls-protocol.h"
@@ -30,6 +31,14 @@ namespace
 {
 
 constexpr double MEDIAN = 0.5;
+
+/// @return whether an operation of a scheme is one of public-key cryptography. The others, such as
+/// hashes and ciphers, are those whose cost grows with their data.
+bool
+IsPublicKey(const CryptoOperationEntry& operation)
+{
+    return operation.kind != CostKind::BY_BYTES;
+}
 
 /// Collects the rows of both tables.
 class SchemeTables
@@ -54,11 +63,15 @@ class SchemeTables
                 const OperationCost cost(operation,
                                          GetProfile(step.from),
                                          GetHost(step.from).operations);
-                AddComputation(operation, count, count * cost.Draw(MEDIAN), cost.GetOrigin());
+                AddComputation(operation,
+                               count,
+                               count * cost.Draw(MEDIAN),
+                               cost.GetOrigin(),
+                               OperationName(operation).entry);
             }
             if (!step.time.IsZero())
             {
-                AddComputation("", 1, step.time, CostOrigin::GIVEN);
+                AddComputation("", 1, step.time, CostOrigin::GIVEN, nullptr);
             }
         }
     }
@@ -68,21 +81,35 @@ class SchemeTables
         const auto flights = ListTlsFlights(m_point,
                                             {client + "1", GetProfile(client)},
                                             {server + "1", GetProfile(server)});
+        AddFlights(AuthenticationSettings::TLS, flights.full, client, server);
+        AddFlights(SchemeStepRow::RESUMED_TLS, flights.resumed, client, server, true);
+    }
+
+    std::vector<SchemeStepRow> steps;
+    std::vector<SchemeOperationRow> computations;
+
+  private:
+    void AddFlights(const std::string& name,
+                    const std::vector<TlsFlight>& flights,
+                    const std::string& client,
+                    const std::string& server,
+                    bool isResumed = false)
+    {
         uint64_t number = 0;
         for (const auto& flight : flights)
         {
             const auto& party = flight.isServer ? server : client;
             const auto receiver = flight.bytes == 0 ? "" : flight.isServer ? client : server;
-            AddStep({0, AuthenticationSettings::TLS, ++number, party, Time(), receiver},
-                    8 * flight.bytes,
-                    "tcp");
+            SchemeStepRow step{0, name, ++number, party, Time(), receiver};
+            step.resumes = isResumed ? AuthenticationSettings::TLS : "";
+            AddStep(std::move(step), 8 * flight.bytes, "tcp");
+            const auto profile = GetProfile(party)->WithGivenCosts(GetHost(party).operations);
             // A certificate without ECDSA costs an x509-verify less its signature's verification.
             const bool isDecoded = std::any_of(flight.charges.begin(),
                                                flight.charges.end(),
                                                [](const auto& charge) { return charge.count < 0; });
             for (const auto& [operation, size, count] : flight.charges)
             {
-                const auto& profile = *GetProfile(party);
                 const Time time = count * profile.GetCost(operation, size, MEDIAN);
                 const bool isDecoding =
                     count < 0 || (isDecoded && operation == CryptoOperation::X509_VERIFY);
@@ -90,15 +117,12 @@ class SchemeTables
                     std::string(isDecoding ? "x509-decode" : GetCryptoOperationName(operation)),
                     std::max(count, 0),
                     time,
-                    profile.GetOrigin(operation, size));
+                    profile.GetOrigin(operation, size),
+                    &CRYPTO_OPERATIONS[static_cast<std::size_t>(operation)]);
             }
         }
     }
 
-    std::vector<SchemeStepRow> steps;
-    std::vector<SchemeOperationRow> computations;
-
-  private:
     const HostPlacement& GetHost(const std::string& party) const
     {
         const auto& hosts = m_point.Get<NetworkSettings>().hosts;
@@ -121,14 +145,20 @@ class SchemeTables
             row.wireBytes = CountWireBytes((bits + 7) / 8, transport, row.to);
         }
         row.transport = transport;
-        row.opensConnection = AuthenticationSettings::OpensConnection(m_point, row.scheme) ? 1 : 0;
+        const auto& scheme = row.resumes.empty() ? row.scheme : row.resumes;
+        row.opensConnection = AuthenticationSettings::OpensConnection(m_point, scheme) ? 1 : 0;
         row.isSimulated = row.scheme == m_point.Get<AuthenticationSettings>().chosen ? 1 : 0;
         steps.push_back(std::move(row));
         m_firstOfStep = computations.size();
     }
 
     /// Adds to the latest step. @param time on a core of speed 1
-    void AddComputation(const std::string& operation, uint64_t count, Time time, CostOrigin origin)
+    /// @param entry of the operation in the profiles; null: they do not have it
+    void AddComputation(const std::string& operation,
+                        uint64_t count,
+                        Time time,
+                        CostOrigin origin,
+                        const CryptoOperationEntry* entry)
     {
         SchemeStepRow& step = steps.back();
         const int64_t taken = std::llround(time.GetDouble() / GetHost(step.party).speed);
@@ -149,6 +179,10 @@ class SchemeTables
                                        Time(),
                                        GetOriginName(origin),
                                        GetProfile(step.party)->GetName()});
+            if (origin != CostOrigin::GIVEN && entry && IsPublicKey(*entry))
+            {
+                row->library = GetProfile(step.party)->GetLibrary(entry->operation);
+            }
         }
         row->count += count;
         row->time.steps += taken;
@@ -224,7 +258,10 @@ ListChosenSteps(const ScenarioPoint& point)
     {
         tables.AddScheme(settings.chosen, settings.schemes.at(settings.chosen));
     }
-    return std::move(tables.steps);
+    auto& steps = tables.steps;
+    const auto isResumed = [](const SchemeStepRow& step) { return !step.resumes.empty(); };
+    steps.erase(std::remove_if(steps.begin(), steps.end(), isResumed), steps.end());
+    return std::move(steps);
 }
 
 } // namespace iotledger

@@ -14,6 +14,7 @@
 #include "ns3/tls-costs.h"
 #include "ns3/tls-provisioning.h"
 #include "ns3/tls-transport.h"
+#include "ns3/trace-handlers.h"
 
 #include <array>
 #include <utility>
@@ -71,7 +72,7 @@ class HandChannel : public MessageChannel
     SharedBytes sent;
 };
 
-/// Gives a client and a server their ends of one connection.
+/// Gives a client and a server their ends of one connection at a time.
 class HandTransport : public Transport
 {
   public:
@@ -79,6 +80,8 @@ class HandTransport : public Transport
                                 const Address& /* remote */,
                                 std::shared_ptr<const MessageFraming> /* framing */) override
     {
+        ends = {CreateObject<HandChannel>(), CreateObject<HandChannel>()};
+        m_accepted(ends[1]);
         return ends[0];
     }
 
@@ -87,24 +90,39 @@ class HandTransport : public Transport
                 std::shared_ptr<const MessageFraming> /* framing */,
                 AcceptedCallback accepted) override
     {
-        accepted(ends[1]);
+        m_accepted = std::move(accepted);
     }
 
     void StopListening(Ptr<Node> /* node */, uint16_t /* port */) override
     {
+        m_accepted = nullptr;
     }
 
-    std::array<Ptr<HandChannel>, 2> ends{CreateObject<HandChannel>(), CreateObject<HandChannel>()};
+    /// Hands what one end has sent to the other. @return its size [B]
+    uint64_t Deliver(bool isFromServer)
+    {
+        const SharedBytes records = std::exchange(ends[isFromServer ? 1 : 0]->sent, {});
+        if (!records.IsEmpty())
+        {
+            ends[isFromServer ? 0 : 1]->Receive(records);
+        }
+        return records.GetSize();
+    }
+
+    std::array<Ptr<HandChannel>, 2> ends; //!< of the latest connection: the client's, the server's
+
+  private:
+    AcceptedCallback m_accepted;
 };
 
 } // namespace
 
-std::vector<TlsFlight>
+TlsFlights
 ListTlsFlights(const ScenarioPoint& point, const TlsEnd& client, const TlsEnd& server)
 {
     constexpr int64_t STREAM = 1LL << 61; // below those of the links, and above all sections'
     DirectSimulator::Use(); // TLS reads the clock, which would leave ns-3's own simulator behind
-    std::vector<TlsFlight> flights{{false}};
+    std::vector<TlsFlight> flights; // of the current handshake
     const auto below = CreateObject<HandTransport>();
     const auto provisioning = CreateObject<TlsProvisioning>();
     point.Configure(*provisioning, "network");
@@ -126,26 +144,49 @@ ListTlsFlights(const ScenarioPoint& point, const TlsEnd& client, const TlsEnd& s
     const auto ofServer = wrap(server);
     provisioning->Certify();
 
-    int incomplete = 2; // ends
-    const auto framing = std::make_shared<StreamFraming>();
-    Ptr<MessageChannel> accepted;
-    ofServer->Listen(nullptr, 1, framing, [&](Ptr<MessageChannel> channel) {
-        accepted = channel;
+    int incomplete = 0; // ends
+    bool isResumed = false;
+    const auto complete = [&](const Address& /* peer */, const TlsHandshakeSummary& summary) {
         --incomplete;
+        isResumed = summary.isResumed;
+    };
+    const TraceHandlers handlers(
+        {{"HandshakeCompleted", MakeSink<const Address&, const TlsHandshakeSummary&>(complete)}});
+    handlers.Connect(ofClient);
+    handlers.Connect(ofServer);
+    const auto framing = std::make_shared<StreamFraming>();
+    std::vector<Ptr<MessageChannel>> channels;
+    ofServer->Listen(nullptr, 1, framing, [&channels](const Ptr<MessageChannel>& channel) {
+        channels.push_back(channel);
     });
-    const auto connected = ofClient->Connect(nullptr, below->ends[0]->GetPeer(), framing);
-    connected->SetConnectedCallback([&incomplete] { --incomplete; });
-    below->ends[0]->Open();
-    for (bool isServer = false; incomplete > 0; isServer = !isServer)
+    const auto shakeHands = [&] {
+        flights = {{false}};
+        incomplete = 2;
+        const InetSocketAddress remote(Ipv4Address::GetLoopback(), 1);
+        channels.push_back(ofClient->Connect(nullptr, remote, framing));
+        below->ends[0]->Open();
+        for (bool isServer = false; incomplete > 0; isServer = !isServer)
+        {
+            const std::size_t sent = flights.size() - 1;
+            flights.push_back({!isServer});
+            const uint64_t bytes = below->Deliver(isServer);
+            NS_ABORT_MSG_IF(bytes == 0, "the handshake of the scheme tls has failed");
+            flights[sent].bytes = bytes;
+        }
+        return flights;
+    };
+    TlsFlights found{shakeHands(), {}};
+    if (point.GetFlag("network.tls.resumption"))
     {
-        const SharedBytes records = std::exchange(below->ends[isServer ? 1 : 0]->sent, {});
-        NS_ABORT_MSG_IF(records.IsEmpty(), "the handshake of the scheme tls has failed");
-        flights.back().bytes = records.GetSize();
-        flights.push_back({!isServer});
-        below->ends[isServer ? 0 : 1]->Receive(records);
+        below->Deliver(true); // the session tickets
+        auto second = shakeHands();
+        if (isResumed)
+        {
+            found.resumed = std::move(second);
+        }
     }
     provisioning->Dispose();
-    return flights;
+    return found;
 }
 
 } // namespace iotledger

@@ -44,11 +44,16 @@ struct TlsEnd
     std::shared_ptr<const CryptoProfile> profile;
 };
 
-/// @return the flights of a full handshake with a scenario's settings. The two ends exchange their
-/// records directly, and no simulated time passes. Internal.
-std::vector<TlsFlight> ListTlsFlights(const ScenarioPoint& point,
-                                      const TlsEnd& client,
-                                      const TlsEnd& server);
+/// The flights of a client's first two handshakes. Internal.
+struct TlsFlights
+{
+    std::vector<TlsFlight> full;
+    std::vector<TlsFlight> resumed; //!< empty if the second handshake is a full one, too
+};
+
+/// @return the flights with a scenario's settings. The two ends exchange their records directly,
+/// and no simulated time passes. Internal.
+TlsFlights ListTlsFlights(const ScenarioPoint& point, const TlsEnd& client, const TlsEnd& server);
 
 } // namespace iotledger
 } // namespace ns3

@@ -24,6 +24,7 @@ namespace ns3
 namespace iotledger
 {
 
+class RadioTimes;
 class ScenarioPoint;
 
 /**
@@ -63,9 +64,10 @@ class EnergyMeter
     /// @param coreTime of its machine since then @param sent [B] @param received [B]
     Joules Read(Time length, Time coreTime, int64_t sent, int64_t received);
 
-  private:
-    class RadioTimes;
+    /// @return the figures of a node's radio; null if there are none.
+    static const RadioEnergy* FindRadio(const MachineEnergy& machine, const AccessLinks::Use& link);
 
+  private:
     std::shared_ptr<const Share> m_machine;
     const RadioEnergy* m_radio;          //!< null: there are no figures
     std::shared_ptr<RadioTimes> m_times; //!< null: only bytes count
@@ -86,7 +88,8 @@ class EnergyMeters
                                       const AccessLinks::Use& link,
                                       std::shared_ptr<const BoardSleep> board);
 
-    Time GetWakeTime(const std::string& node) const; //!< of its machine
+    const MachineEnergy& GetFigures(const std::string& node) const; //!< of its machine
+    Time GetWakeTime(const std::string& node) const;                //!< likewise
 
   private:
     /// An entry of `hosts:`.

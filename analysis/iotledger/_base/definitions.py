@@ -332,6 +332,74 @@ _AUTHENTICATION = Family(
             core_wait="in which they wait for a core",
             network="in which messages travel",
         ),
+        Definition(
+            "authentication.full-latency",
+            "s",
+            "the latency of the successful TLS handshakes that resumed no session",
+            label="latency of full handshakes",
+            since="1.3.0",
+            needs="a successful handshake of the scheme tls",
+        ),
+        Definition(
+            "authentication.resumed-latency",
+            "s",
+            "the latency of the successful TLS handshakes that resumed a session",
+            label="latency of resumed handshakes",
+            since="1.3.0",
+            needs="a second handshake of a device, with network.tls.resumption: true",
+        ),
+    ],
+    ["authentication"],
+)
+
+_AUTHENTICATION_BYTES = Family(
+    "Bytes of authentications",
+    "authentication_bytes",
+    "All authentications of a run, including failures. Each run gives one value.",
+    [
+        Definition(
+            "authentication.ip-bytes",
+            "B",
+            "the IP bytes of all parties per authentication, with TCP's own segments, session "
+            "tickets and retransmissions",
+            label="measured traffic per authentication",
+            since="1.3.0",
+        )
+    ],
+    ["authentication"],
+)
+
+_ADDED_ENERGY = Family(
+    "Energy that authentications add",
+    "authentication_energy",
+    "The parties whose machines or links have a power model. The energy is that of all nodes of "
+    "the party, beyond what they use in the same time without authentications, divided by the "
+    "number of authentications, including failures. Each run gives one value.",
+    [
+        Definition(
+            "energy.<role>.authentication.added",
+            "J",
+            "the energy that one authentication adds, for the CPU and the radio",
+            label="<role> energy added per authentication",
+            since="1.3.0",
+            needs="power figures for the party's host",
+        ),
+        Definition(
+            "energy.<role>.authentication.added-cpu",
+            "J",
+            "the part for the party's own CPU time, above the idle power",
+            label="<role> CPU energy added per authentication",
+            since="1.3.0",
+            needs="power figures for the party's host",
+        ),
+        Definition(
+            "energy.<role>.authentication.added-radio",
+            "J",
+            "the part for the radio: its bytes, its wake-ups, and the time until it sleeps again",
+            label="<role> radio energy added per authentication",
+            since="1.3.0",
+            needs="power figures for the party's link",
+        ),
     ],
     ["authentication"],
 )
@@ -901,6 +969,14 @@ _ENERGY = Family(
             label="<role> power over the run",
         ),
         Definition(
+            "energy.<role>.authentication",
+            "J",
+            "the energy of all nodes of a party, including their idle time, divided by the number "
+            "of authentications. It grows with the interval; to compare schemes, use "
+            "energy.<role>.authentication.added",
+            label="<role> energy per authentication including idle time",
+        ),
+        Definition(
             "energy.<role>.<work>[.<part>]",
             "J",
             "the energy of all nodes of the role, divided by the amount of work, including "
@@ -1010,6 +1086,8 @@ CAPACITIES = Family(
 FAMILIES = (
     _KEY_VERIFICATION,
     _AUTHENTICATION,
+    _AUTHENTICATION_BYTES,
+    _ADDED_ENERGY,
     _TELEMETRY,
     _OUTAGES,
     _RECONNECTS,

@@ -22,15 +22,15 @@ ATTACKS = (  # those that are attacks
 
 TEXTS = (  # columns that are text in every table that has them
     "Name", "application", "arguments", "attributes", "broker", "cause", "cause_code", "cell", "chaincode",
-    "changed_in", "channel", "client", "collection", "detail", "difference", "digest", "end", "error", "event",
-    "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile", "index",
-    "key", "kind", "leader", "link", "link_entries", "link_profile", "load", "meaning", "message", "names", "namespace",
-    "nat_action", "node", "object_type", "operation", "orderer", "organization", "origin", "other_peer", "other_value",
-    "outcome", "party", "pattern", "payload", "peer", "policy", "profile", "property", "protocol", "provider",
-    "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round", "scheme", "section",
-    "server", "service", "site", "source", "standard", "stream", "subscriber", "target", "text", "tier", "to",
-    "top_node", "topic", "topology", "transport", "type", "unit", "unknown", "use", "validation", "varied", "viewer",
-    "violation",
+    "changed_in", "channel", "client", "collection", "covers", "detail", "difference", "digest", "end", "error",
+    "event", "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile",
+    "index", "key", "kind", "leader", "library", "link", "link_entries", "link_profile", "load", "meaning", "message",
+    "names", "namespace", "nat_action", "node", "object_type", "operation", "orderer", "organization", "origin",
+    "other_peer", "other_value", "outcome", "party", "pattern", "payload", "peer", "policy", "profile", "property",
+    "protocol", "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "resumes", "role",
+    "roles", "round", "scheme", "section", "server", "service", "site", "source", "standard", "stream", "subscriber",
+    "target", "text", "tier", "to", "top_node", "topic", "topology", "transport", "type", "unit", "unknown", "use",
+    "validation", "varied", "viewer", "violation",
 )
 
 SECRET_KEYS = (  # keys whose values are never shown
@@ -1098,6 +1098,48 @@ TABLES: dict[str, dict[str, Any]] = {
                 "earlier calls."),
         },
     },
+    "authentication_bytes": {
+        "row": "One row per run with the IP bytes of its authentications, and two more if TLS resumed a session.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "scheme": ("text", "", "Name of the scheme in scheme_steps.csv."),
+            "covers": (
+                "text", "",
+                "all (every authentication, even if it failed); or full or resumed (the successful handshakes of "
+                "that kind during which their device had no other in flight)."),
+            "authentications": ("integer", "", "Their number."),
+            "ip_bytes": (
+                "integer", "B",
+                "Size of the IP packets that the parties sent for them until the run ended, and with MQTT also of"
+                " those that the broker sent to the parties. TCP's own segments, session tickets, lost packets "
+                "and retransmissions count. The setup before a node's first authentication does not, nor do "
+                "MQTT's pings and reconnections between authentications."),
+        },
+    },
+    "authentication_energy": {
+        "row": (
+            "One row per party, with the energy that the run's authentications added to what its nodes use "
+            "without them. The setup before a node's first authentication does not count, nor do MQTT's pings and"
+            " reconnections between authentications."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "party": ("text", "", "Name of the party."),
+            "nodes": ("integer", "", "Number of its nodes."),
+            "authentications": ("integer", "", "Number of all authentications of the run, even if they failed."),
+            "busy_j": (
+                "real", "J",
+                "Energy of the nodes' own CPU time, above the idle power. Other programs on a shared host do not "
+                "count. Empty if no host of the party has power figures."),
+            "radio_j": (
+                "real", "J",
+                "Energy of the bytes, of wake-ups, and of the time for which the radios were active or awake, "
+                "less the listening that they would have done anyway. The time until a radio sleeps again counts,"
+                " even after the run's end. Empty if it is unknown."),
+            "added_j": ("real", "J", "Sum of busy_j and radio_j. Empty unless busy_j is known."),
+        },
+    },
     "authentications": {
         "row": (
             "One row per authentication. The three stages (compute_s, core_wait_s and network_s) are those of its"
@@ -1124,6 +1166,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "The rest of the latency: links, retransmissions, TCP's handshake and an MQTT broker."),
             "retransmissions": ("integer", "", "How often a retransmission timer of UDP expired."),
+            "resumed": (
+                "integer", "",
+                "1 for a TLS handshake that resumed a session, and 0 for a full one. Empty for other schemes, and"
+                " unless the outcome is ok."),
         },
     },
     "balance": {
@@ -2379,12 +2425,17 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Where the cost comes from: measured, published or estimated for the profile, or given by the "
                 "scenario."),
             "profile": ("text", "", "Name of the host's profile."),
+            "library": (
+                "text", "",
+                "For a public-key operation, the library whose cost the profile has. Empty for other operations, "
+                "and for a given time."),
         },
     },
     "scheme_steps": {
         "row": (
             "One row per step of each of authentication.schemes, and of tls if the run simulates it. A step of "
-            "tls is a flight of a full handshake."),
+            "tls is a flight of a full handshake. With network.tls.resumption, the scheme 'tls, resumed' has the "
+            "flights of a resumed one."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -2403,7 +2454,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "opens_connection": (
                 "integer", "",
                 "1 if the scheme's latency includes opening a TCP connection, and otherwise 0."),
-            "simulated": ("integer", "", "1 if the run simulates this scheme, and otherwise 0."),
+            "simulated": ("integer", "", "1 for the scheme that authentication.scheme selects, and otherwise 0."),
+            "resumes": ("text", "", "For a resumed handshake, the scheme of the full one. Otherwise empty."),
         },
     },
     "state": {

@@ -126,7 +126,7 @@ def _lacks_power(
     rows = planned_nodes.read_table(scenario)
     rows = [row for row in rows if row["role"].lower() == role.lower()] or rows
     hosts = planned_nodes.list_hosts_with_power(scenario)
-    is_of_radio = term.quantity == "radio"
+    is_of_radio = term.quantity in ("radio", "added-radio")
     if any(row["host"] in hosts or (is_of_radio and row["radio_energy"] == "1") for row in rows):
         return None
     host = rows[0]["host"] if role else "NAME"

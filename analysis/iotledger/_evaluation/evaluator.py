@@ -177,6 +177,17 @@ class Evaluator:
             for number in (run, None)
         }
 
+    def explain_missing(self, term: Term) -> str:
+        """Return what a term needs that names no metric of this result; empty if unknown."""
+        if self.is_capacity(term):
+            return self.capacities.explain_missing(term.subject)
+        name = f"{term.subject}.{term.quantity}".lstrip(".")
+        for _, definition in definitions.ending_with(name):
+            if definition.since:
+                release = f"a run of release {definition.since} or later"
+                return f"it needs {', and '.join(filter(None, [release, definition.needs]))}"
+        return ""
+
     def choices(self, term: Term) -> list[str]:
         """Return what this result has in place of the subject or the quantity of a term."""
         if term.quantity in UTILIZATIONS:
@@ -225,6 +236,7 @@ class Evaluator:
             if f".{row.name.lower()}".endswith(f".{ending}")
             and row.family is not definitions.CAPACITIES
         ]
+        rows = [row for row in rows if not row.definition.since] or rows
         rows = [row for row in rows if row.name in self._listed] or rows
         if not rows:  # a count of which nothing happened
             names = [

@@ -299,8 +299,8 @@ def judged_badness(check: Check) -> tuple[bool, bool, float]:
 
 def _tell_mismatch(evaluator: Evaluator, clause: Clause, metrics: Sequence[Metric]) -> str:
     """Say why a clause cannot be judged in this result; empty if it can."""
-    if not metrics and clause.quantity == CAPACITY:
-        return f"{clause.text}: {evaluator.capacities.explain_missing(clause.subject)}"
+    if not metrics and (reason := evaluator.explain_missing(clause.term)):
+        return f"{clause.text}: {reason}"
     if not metrics:
         choices = ", ".join(dict.fromkeys(evaluator.choices(clause.term)))
         is_general = clause.quantity in GENERAL and clause.quantity != MEMORY

@@ -70,6 +70,8 @@ class Result:
     charges = _described("charges")
     operations = _described("operations")
     authentications = _described("authentications")
+    authentication_bytes = _described("authentication_bytes")
+    authentication_energy = _described("authentication_energy")
     scheme_steps = _described("scheme_steps", is_of_scenario=True)
     scheme_operations = _described("scheme_operations", is_of_scenario=True)
     telemetry = _described("telemetry")

@@ -5,6 +5,7 @@
 
 from . import (
     anchors,
+    authentication_usage,
     authentications,
     balance,
     battery,
@@ -39,6 +40,8 @@ SUBJECTS = (  # in the order of the report and of the terminal
     device_operations.DeviceOperations(),
     operations.Operations(),
     authentications.Authentications(),
+    authentication_usage.AuthenticationBytes(),
+    authentication_usage.AuthenticationEnergy(),
     telemetry.Telemetry(),
     devices.Devices(),
     deliveries.Deliveries(),

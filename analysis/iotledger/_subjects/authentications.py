@@ -8,7 +8,7 @@ from __future__ import annotations
 import textwrap
 from collections import Counter
 from pathlib import Path
-from typing import Iterator
+from typing import Iterator, Sequence
 
 import pandas as pd
 
@@ -17,10 +17,10 @@ from .._base.described import CAUSES, Cause
 from .._base.frames import groups
 from .._base.points import unquoted
 from .._base.quantities import Quantity
-from .._base.text import WIDTH, human, listed, print_table
+from .._base.text import WIDTH, human, listed, percent, print_table
 from .._figures import sequence_chart
 from .._figures.report_page import Section
-from . import course, scheme_costs, slowest
+from . import authentication_usage, course, scheme_costs, slowest
 from .outcomes import Activity
 from .scheme_costs import OPERATIONS, STEPS, CostTable, Schemes
 from .subject import Tables, once
@@ -28,6 +28,7 @@ from .subject import Tables, once
 SECTION = "authentication"
 NO_ANSWER = "no answer"  # the outcome after the loss of datagrams
 FAILED = "authentications-failed"  # the event that has the cause of their failure
+BY_HANDSHAKE = ("authentication.resumed-latency", "authentication.full-latency")
 REASONS = {
     Cause.AUTHENTICATION_TIMEOUT: "they took longer than {key}",
     Cause.NO_MORE_RETRANSMISSIONS: "nothing arrived despite {key}",
@@ -37,10 +38,10 @@ REASONS = {
 class Authentications(Activity):
     """The authentications of all devices."""
 
-    name, chapter = "authentications", "Authentication"
+    name, chapter = "authentications", authentication_usage.CHAPTER
     columns = (
         *("outcome", "node", "start_s", "end_s", "latency_s"),
-        *("compute_s", "core_wait_s", "network_s"),
+        *("compute_s", "core_wait_s", "network_s", "resumed"),
     )
     has_only_times = True
     nouns, prefix, whom = "authentications", "authentication", "node"
@@ -85,11 +86,24 @@ class Authentications(Activity):
         for (point,), of_point in groups(rows, "point"):
             for stage, times in self.stages(of_point).items():
                 yield Quantity(point, f"{self.prefix}.{stage}", times, of_point)
+            if of_point["resumed"].notna().any():
+                for kind, is_resumed in (("full", 0), ("resumed", 1)):
+                    latencies = of_point["latency_s"].where(of_point["resumed"] == is_resumed)
+                    yield Quantity(point, f"{self.prefix}.{kind}-latency", latencies, of_point)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Say whether the latencies include opening a connection."""
+        """Say whether the latencies include opening a connection, and what is mixed."""
         if STEPS in tables:
             yield describe_start(_find_simulated(tables))
+            yield from _read_schemes(tables).describe_libraries(
+                set(_find_simulated(tables)["scheme"])
+            )
+
+    def qualify(self, tables: Tables, quantities: Sequence[str]) -> Iterator[str]:
+        """Give the share of resumed handshakes, and the energy without the idle time."""
+        if not quantities or not set(quantities) <= set(BY_HANDSHAKE):
+            yield from _describe_resumed(tables.rows(self))
+        yield from authentication_usage.describe_added_energy(tables, quantities)
 
     def print_with_answer(self, tables: Tables) -> None:
         for table in _make_cost_tables(tables):
@@ -105,6 +119,7 @@ class Authentications(Activity):
         if STEPS not in tables:
             return
         yield describe_start(_find_simulated(tables))
+        yield from _describe_resumed(tables.rows(self))
         for transport, steps in _find_simulated(tables).groupby("transport"):
             schemes = listed(sorted(set(steps["scheme"])))
             yield f"The messages of {schemes} used {str(transport).upper()}."
@@ -145,6 +160,18 @@ def describe_start(steps: pd.DataFrame) -> str:
     return f"{opening}. They include opening a connection only over TCP with connection: new."
 
 
+def _describe_resumed(rows: pd.DataFrame) -> Iterator[str]:
+    """Give the share of resumed handshakes at the points that mix them with full ones."""
+    shares = rows["resumed"].groupby(rows["point"]).mean()
+    shares = shares[shares > 0]
+    if len(shares):
+        ends = dict.fromkeys(percent(share) for share in (shares.min(), shares.max()))
+        yield (
+            f"With resumption, the figures of tls mix resumed handshakes ({' to '.join(ends)}) and "
+            f"full ones; see {listed(BY_HANDSHAKE)}."
+        )
+
+
 @once
 def _find_parties(tables: Tables) -> pd.DataFrame:
     return tables.nodes[tables.nodes["section"] == SECTION]
@@ -169,7 +196,9 @@ def _read_schemes(tables: Tables) -> Schemes:
 @once
 def _make_cost_tables(tables: Tables) -> list[CostTable]:
     """Return the two tables; none for the results of a C++ program, which lack the steps."""
-    return _read_schemes(tables).make_tables() if STEPS in tables else []
+    if STEPS not in tables:
+        return []
+    return _read_schemes(tables).make_tables(authentication_usage.find_measured_bytes(tables))
 
 
 def _show_sequences(tables: Tables) -> Iterator[Section]:

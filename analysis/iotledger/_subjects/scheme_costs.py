@@ -7,9 +7,10 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Callable, Iterator, Mapping, Sequence
+from typing import Callable, Collection, Iterator, Mapping, Sequence
 
 import pandas as pd
 
@@ -19,8 +20,11 @@ from .._base.text import digits, listed, setting
 from .._figures.report_page import Table
 
 STEPS, OPERATIONS = "scheme_steps", "scheme_operations"  # the tables of the simulator
+TLS = "tls"  # the built-in scheme
 ALL_PARTIES = "all parties"  # no party's name has a space
 ESTIMATED = "*"
+VERSION = re.compile(r" v?\d.*")  # after the name of a library; its releases count as one
+TO = " to "  # between the ends of a range
 ORIGINS = {
     "measured": "measured",
     "published": "taken from published measurements",
@@ -29,6 +33,7 @@ ORIGINS = {
 
 Cell = str | int | float
 Rows = tuple[tuple[Cell, ...], ...]
+Measured = Mapping[tuple[int, str], float]  # bytes, by point and scheme
 
 
 @dataclass(frozen=True)
@@ -49,6 +54,19 @@ def _write_count(count: Cell) -> str:
     return f"{count:,}"
 
 
+def _write_range(counts: Cell) -> str:
+    """Return a cell of `_make_range` with separators of thousands."""
+    return TO.join(_write_count(int(count)) for count in str(counts).split(TO) if count)
+
+
+def _make_range(numbers: Collection[float]) -> Cell:
+    """Return the whole number that some numbers share, or else their range; empty for none."""
+    if not numbers:
+        return ""
+    low, high = round(min(numbers)), round(max(numbers))
+    return low if low == high else f"{low}{TO}{high}"
+
+
 SCHEME = Column("scheme", "scheme", latex="l")
 COMPUTATION = (
     SCHEME,
@@ -63,6 +81,7 @@ COMMUNICATION = (
     Column("bits", "bits", _write_count),
     Column("wire_bytes", "bytes on the wire", _write_count),
 )
+MEASURED = Column("measured_bytes", "measured bytes", _write_range)
 
 
 @dataclass(frozen=True)
@@ -132,9 +151,21 @@ class Schemes:
     values: Mapping[int, Mapping[str, str]]  # the swept values of each point, by short name
 
     def list_names(self) -> list[str]:
-        """Return the schemes in the order in which the sweep runs them, and then the others."""
+        """Return the schemes in the order in which the sweep runs them, and then the others.
+
+        A resumed handshake follows the full one.
+        """
         simulated = self.steps.loc[self.steps["simulated"] == 1, "scheme"]
-        return list(dict.fromkeys([*simulated, *self.steps["scheme"].unique()]))
+        names = []
+        for name in dict.fromkeys([*simulated, *self.steps["scheme"].unique()]):
+            names += [name, *(other for other, full in self._resumed.items() if full == name)]
+        return list(dict.fromkeys(names))
+
+    @cached_property
+    def _resumed(self) -> dict[str, str]:
+        """The scheme of the full handshake, by that of each resumed one."""
+        rows = self.steps[self.steps["resumes"] != ""]
+        return dict(zip(rows["scheme"], rows["resumes"]))
 
     @cached_property
     def variants(self) -> dict[str, list[Variant]]:
@@ -151,35 +182,78 @@ class Schemes:
             known[cells, operation_cells].points.append(point)
         return {name: list(found[name].values()) for name in self.list_names()}
 
-    def make_tables(self) -> list[CostTable]:
-        """Return the computation costs and the communication costs."""
-        computation = self._compare(_list_computations)
-        note = "Median times on each party's host."
-        if (self.operations["origin"] == "estimated").any():
-            note += f" The cost of an operation with {ESTIMATED} is an estimate."
-        omitted = ["acknowledgments", "retransmissions", "TCP's handshake"]
-        if "tls" in self.variants:
-            omitted.append("TLS's session tickets")
-        wire = f"Bytes on the wire are those of the IP packets, without {listed(omitted)}."
-        communication = self._compare(_list_messages)
-        return [
-            CostTable("computation-costs", "Computation costs", note, COMPUTATION, computation),
-            CostTable(
-                "communication-costs", "Communication costs", wire, COMMUNICATION, communication
-            ),
-        ]
+    def make_tables(self, measured: Measured | None = None) -> list[CostTable]:
+        """Return the computation costs and the communication costs.
 
-    def _compare(self, list_rows: Callable[[Variant], Iterator[tuple[Cell, ...]]]) -> Rows:
-        """Return the rows of each scheme, once for all points at which they are the same."""
-        rows: list[tuple[Cell, ...]] = []
+        @param measured what runs have measured; without any, that column is left out
+        """
+        return [self._make_computation_table(), self._make_communication_table(measured or {})]
+
+    def describe_libraries(self, compared: Collection[str]) -> Iterator[str]:
+        """Yield a line if the public-key costs of some schemes mix libraries on a party's host."""
+        names = self.operations["scheme"].replace(self._resumed)
+        rows = self.operations.assign(scheme=names)[names.isin(compared)]
+        hosts: dict[tuple[str, ...], dict[str, None]] = {}  # profiles, by their libraries
+        for (profile, _), of_host in rows.groupby(["profile", "party"], sort=False):
+            libraries = tuple(
+                sorted({VERSION.sub("", name) for name in of_host["library"] if name})
+            )
+            if len(libraries) > 1 and of_host["scheme"].nunique() > 1:
+                hosts.setdefault(libraries, {})[str(profile)] = None
+        mixes = [
+            f"{listed(libraries)} on {listed(list(profiles))}"
+            for libraries, profiles in hosts.items()
+        ]
+        if mixes:
+            yield f"The public-key costs mix libraries: {'; '.join(mixes)}."
+
+    def _make_computation_table(self) -> CostTable:
+        omitted = "socket costs"
+        if TLS in self.variants:
+            omitted += " and a TLS library's other work"
+        notes = [f"Median times of the operations on each party's host, without {omitted}."]
+        if (self.operations["origin"] == "estimated").any():
+            notes.append(f"The cost of an operation with {ESTIMATED} is an estimate.")
+        notes += self.describe_libraries(list(self.variants))
+        rows = tuple(row for _, _, row in self._compare(_list_computations))
+        return CostTable(
+            "computation-costs", "Computation costs", " ".join(notes), COMPUTATION, rows
+        )
+
+    def _make_communication_table(self, measured: Measured) -> CostTable:
+        omitted = ["acknowledgments", "retransmissions", "TCP's handshake"]
+        if TLS in self.variants:
+            omitted.append("TLS's session tickets")
+        note = f"Bytes on the wire are those of the IP packets, without {listed(omitted)}."
+        columns: Sequence[Column] = COMMUNICATION
+        rows = []
+        for name, points, row in self._compare(_list_messages):
+            if measured:
+                means = [measured[point, name] for point in points if (point, name) in measured]
+                row = (*row, _make_range(means))
+            rows.append(row)
+        if measured:
+            columns = (*columns, MEASURED)
+            note += " Measured bytes include them: the mean per authentication until the run ended"
+            has_range = any(TO in str(row[-1]) for row in rows)
+            note += ", as a range over the sweep's points." if has_range else "."
+        return CostTable("communication-costs", "Communication costs", note, columns, tuple(rows))
+
+    def _compare(
+        self, list_rows: Callable[[Variant], Iterator[tuple[Cell, ...]]]
+    ) -> Iterator[tuple[str, list[int], tuple[Cell, ...]]]:
+        """Yield the rows of each scheme, once for all points at which they are the same.
+
+        Each comes after the name of its scheme and these points.
+        """
         for name, variants in self.variants.items():
             points: dict[Rows, list[int]] = {}
             for variant in variants:
                 points.setdefault(tuple(list_rows(variant)), []).extend(variant.points)
             labels = self._label(name, [sorted(group) for group in points.values()])
-            for alike, label in zip(points, labels):
-                rows += [(label, *row) for row in alike]
-        return tuple(rows)
+            for (alike, group), label in zip(points.items(), labels):
+                for row in alike:
+                    yield name, group, (label, *row)
 
     def _label(self, name: str, groups: Sequence[Sequence[int]]) -> list[str]:
         """Return a scheme's name for each group of points, with the values that set it apart."""

@@ -236,6 +236,10 @@ class Subject:
         """Yield the warnings without which the figures of the answer would mislead."""
         return iter(())
 
+    def qualify(self, tables: Tables, quantities: Sequence[str]) -> Iterator[str]:
+        """Yield the warnings that only an answer with some of these rows of summary.csv needs."""
+        return iter(())
+
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints its tables in the terminal."""
 

@@ -18,6 +18,7 @@ import pandas as pd
 from .._base.definitions import BATTERY, LATENCY, LOSS, THROUGHPUT, UTILIZATIONS
 from .._base.frames import records
 from .._subjects import flows, load, restrictions
+from .._subjects.authentication_usage import ADDED_PARTS, share_added_energy
 from .._subjects.flows import Flow
 from .._subjects.transactions import Transactions
 from .costs import HOST, Use
@@ -321,6 +322,10 @@ class Shares:
         """The roles that use the figure's energy, and the share of each use."""
         family, _, rest = self.focus.row.partition(".")
         name, part = rest.partition(".")[0], rest.rpartition(".")[2]
+        if part in ADDED_PARTS:
+            rows = self._at_point(self._tables.authentication_energy)
+            rows = rows[rows["party"] == name]
+            return {name}, share_added_energy(rows, part)
         if family == "battery":
             rows = self._at_point(self._tables.battery)
             rows = rows[rows["host"] == name]

@@ -16,7 +16,7 @@ from .._base.definitions import ATTACKS, CAPACITY, CAUSE, LOSS, SUCCESS
 from .._base.heading import Heading
 from .._base.points import unquoted
 from .._base.text import listed
-from .._evaluation import conditions
+from .._evaluation import conditions, evaluator
 from .._evaluation.answer_figures import Figure, Reader
 from .._evaluation.conditions import check
 from .._judging import flat_keys, ranking, selection
@@ -102,7 +102,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             rivals = selection.read_choice(reader, choice)
             chosen = ranking.choose(tables.points, choice, rivals, judgments)
             warnings += choice_sentences.write_notes(heading.choice, chosen)
-            if not rivals and (why := capacity_sentences.explain_missing(choice.term.text, tables)):
+            if not rivals and (why := _explain_missing(choice.term.text, tables)):
                 warnings[-1] += why
         if chosen:
             main = chosen.figure
@@ -125,7 +125,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         sentences, told = _write(losses, entries, judgments[min(judgments)], tables)
     warnings += [
         *(
-            f"answer: this result has no '{text}'{capacity_sentences.explain_missing(text, tables)}"
+            f"answer: this result has no '{text}'{_explain_missing(text, tables)}"
             for text, entry in named.items()
             if not entry
         ),
@@ -152,6 +152,10 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             f"'{ATTACKS}' does not cover {listed(reader.unjudged)}; "
             "see the report's events for the outcome."
         )
+    quantities = list(dict.fromkeys(figure.quantity for figure in figures))
+    warnings += [
+        line for subject in tables.subjects for line in subject.qualify(tables, quantities)
+    ]
     if any(figure.quantity.startswith("energy.") for figure in figures):
         warnings += [
             line for activity in tables.activities for line in activity.energy_notes(tables)
@@ -294,3 +298,9 @@ def _ask(entries: Sequence[Sequence[Figure]], tables: Tables) -> str:
         verb = "do" if measures[1:] else "does"
         return f"How {verb} the {listed(measures)} depend on {listed(tables.names)}?"
     return f"What {'are' if measures[1:] else 'is'} the {listed(measures)}?"
+
+
+def _explain_missing(text: str, tables: Tables) -> str:
+    """Return why a result has no figure for a term, after a colon; nothing if that is unknown."""
+    reason = evaluator.of(tables).explain_missing(conditions.parse_term(text))
+    return f": {reason}" if reason else ""

@@ -11,9 +11,7 @@ import pandas as pd
 
 from .._base.heading import Heading
 from .._base.text import digits, noun, percent
-from .._evaluation import evaluator
 from .._evaluation.answer_figures import Figure
-from .._evaluation.conditions import parse_term
 from .._subjects import capacities, flows
 from .._subjects.tables import Tables
 from .answer_sentences import MOST_NAMED
@@ -115,13 +113,3 @@ def _locate(points: Sequence[int], regions: Regions) -> str:
     return (
         where if len(where) <= MOST_LETTERS else f"at {len(points)} {noun(len(points), 'points')}"
     )
-
-
-def explain_missing(text: str, tables: Tables) -> str:
-    """Return why a result has no figure for a capacity, after a colon; nothing for another term."""
-    term = parse_term(text)
-    found = evaluator.of(tables)
-    if not found.is_capacity(term):
-        return ""
-    reason = found.capacities.explain_missing(term.subject)
-    return f": {reason}"

@@ -52,8 +52,7 @@ class Plotted:
             found[figure.label] = Measured(
                 figure.subject, figure.measure, "", unit, estimates, marks
             )
-        if not found and self._evaluator.is_capacity(term):
-            reason = self._evaluator.capacities.explain_missing(term.subject)
+        if not found and (reason := self._evaluator.explain_missing(term)):
             raise ValueError(f"quantity: this result has no {text!r}: {reason}")
         return found
 

@@ -505,6 +505,21 @@ def _energies_per_work(run: Run) -> Groups:
                 yield {**fields, "work": work}, ratio(add(rows, name), amount)
 
 
+def _energies_per_authentication(run: Run) -> Groups:
+    for fields, values in _energies_per_work(run):
+        if fields["work"] == "authentication" and not fields["part"]:
+            yield fields, values
+
+
+def _added_energies(run: Run) -> Groups:
+    for row in run["authentication_energy"]:
+        yield {"role": row["party"]}, (row, len(run["authentications"]))
+
+
+def _added(name: str) -> Callable[[Any], list[float]]:
+    return lambda party: ratio(float(party[0][name]), party[1]) if party[0][name] else []
+
+
 def _resources(run: Run) -> Groups:
     """Yield the samples of each node with their weights, or each sample alone."""
     for role, rows in _samples(run).items():
@@ -775,6 +790,20 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
             "authentication.compute": _of_successes("compute_s"),
             "authentication.core-wait": _of_successes("core_wait_s"),
             "authentication.network": _of_successes("network_s"),
+            "authentication.full-latency": lambda flow: column(
+                where(flow.succeeded, resumed="0"), "latency_s"
+            ),
+            "authentication.resumed-latency": lambda flow: column(
+                where(flow.succeeded, resumed="1"), "latency_s"
+            ),
+        },
+    ),
+    (
+        _added_energies,
+        {
+            "energy.<role>.authentication.added": _added("added_j"),
+            "energy.<role>.authentication.added-cpu": _added("busy_j"),
+            "energy.<role>.authentication.added-radio": _added("radio_j"),
         },
     ),
     (
@@ -789,6 +818,11 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
     (
         _whole,
         {
+            "authentication.ip-bytes": lambda run: [
+                int(row["ip_bytes"]) / len(run["authentications"])
+                for row in where(run["authentication_bytes"], covers="all")
+                if run["authentications"]
+            ],
             "pubcheck.bytes": lambda run: column(
                 where(run["operations"], operation="pubcheck"), "bytes"
             ),
@@ -951,6 +985,7 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
         },
     ),
     (_powers, {"energy.<role>.power": list}),
+    (_energies_per_authentication, {"energy.<role>.authentication": list}),
     (_energies_per_work, {"energy.<role>.<work>[.<part>]": list}),
     (
         _energies,
