@@ -38,75 +38,90 @@ operations:
     512:
       cost: 153.3ms
       factors: [0.699, 0.7385, 0.7671, 0.8516, 1, 1.245, 1.524, 1.719, 1.995]
+      library: Mbed TLS 2.28.7
       source: "0.036 x RSA-2048: as the private operation, times 86 / 86, the private operations for a key in openssl issue 21257; spread of x86-server"
       estimated: true
     1024:
       cost: 709.9ms
       factors: [0.607, 0.656, 0.701, 0.8151, 1, 1.252, 1.552, 1.788, 2.338]
+      library: Mbed TLS 2.28.7
       source: "0.167 x RSA-2048: as the private operation, times 101 / 86, the private operations for a key in openssl issue 21257; spread of x86-server"
       estimated: true
     2048:
       cost: 4257ms
       factors: [0.3007, 0.3997, 0.4645, 0.6809, 1, 1.472, 1.923, 2.44, 3.235]
+      library: Mbed TLS 2.28.7
       source: "[bench]: RSA-2048 (OAEP), the mean of five keys; spread of x86-server"
     3072:
       cost: 11.59s
       factors: [0.3083, 0.4237, 0.5075, 0.7239, 1, 1.581, 2.175, 2.548, 2.846]
+      library: Mbed TLS 2.28.7
       source: "2.72 x RSA-2048: as the private operation, times 111 / 86, the private operations for a key in openssl issue 21257 (interpolated); spread of x86-server"
       estimated: true
     4096:
       cost: 27.99s
       factors: [0.2292, 0.3104, 0.4072, 0.6236, 1, 1.514, 2.165, 2.388, 3.01]
+      library: Mbed TLS 2.28.7
       source: "6.58 x RSA-2048: as the private operation, times 134 / 86, the private operations for a key in openssl issue 21257; spread of x86-server"
       estimated: true
   rsa-oaep-encrypt:
     512:
       cost: 0.1469ms
       factors: &constant [1, 1, 1, 1, 1, 1, 1, 1, 1]
+      library: Mbed TLS 2.28.7
       source: "0.102 x RSA-2048, by the openssl speed results in the head"
       estimated: true
     1024:
       cost: 0.4262ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "0.296 x RSA-2048, by the openssl speed results in the head"
       estimated: true
     2048:
       cost: 1.44ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "[bench]: RSA-2048 (OAEP)"
     3072:
       cost: 2.909ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "2.02 x RSA-2048, as os.mbed.com benchmark of a K64F: 28 ms at 2048 bit, 93 ms at 4096, interpolated"
       estimated: true
     4096:
       cost: 4.781ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "3.32 x RSA-2048, as os.mbed.com benchmark of a K64F: 28 ms at 2048 bit, 93 ms at 4096"
       estimated: true
   rsa-oaep-decrypt:
     512:
       cost: 8.986ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "0.036 x RSA-2048, by the openssl speed results in the head"
       estimated: true
     1024:
       cost: 35.44ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "0.142 x RSA-2048, by the openssl speed results in the head"
       estimated: true
     2048:
       cost: 249.6ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "[bench]: RSA-2048 (OAEP)"
     3072:
       cost: 526.7ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "2.11 x RSA-2048, as ESP-IDF idf_performance_target.h (esp32): ceilings 450, 950, 1900 ms for 2048, 3072, 4096 bit"
       estimated: true
     4096:
       cost: 1053ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "4.22 x RSA-2048, as ESP-IDF idf_performance_target.h (esp32): ceilings 450, 950, 1900 ms for 2048, 3072, 4096 bit"
       estimated: true
   aes-128-gcm-encrypt:
@@ -166,31 +181,38 @@ operations:
   ecdsa-p256-keygen:
     cost: 83.3ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: ECDH P-256, as TLS makes these keys; ECDSA P-256 has 87.3 ms"
   ecdsa-p256-sign:
     cost: 95.7ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: ECDSA P-256"
   ecdsa-p256-verify:
     cost: 310ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: ECDSA P-256"
   x509-verify:
     cost: 310ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "ECDSA verification alone, as decoding takes little in comparison"
     estimated: true
   x25519-keygen:
     cost: 211ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: X25519 (mbedtls)"
   x25519-derive:
     cost: 216ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: X25519 (mbedtls)"
   ecdh-p256-derive:
     cost: 208ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: ECDH P-256"
   socket-write:
     intercept: 125us
@@ -207,93 +229,114 @@ operations:
   ml-kem-512-keygen:
     cost: 6.13ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-512-encaps:
     cost: 6.87ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-512-decaps:
     cost: 8.11ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-768-keygen:
     cost: 9.99ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-768-encaps:
     cost: 11.2ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-768-decaps:
     cost: 12.8ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-1024-keygen:
     cost: 15.9ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-1024-encaps:
     cost: 17.4ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-kem-1024-decaps:
     cost: 19.5ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-dsa-44-sign:
     cost: 63.7ms
     factors: [0.2624, 0.3454, 0.3776, 0.5083, 0.7798, 1.225, 1.885, 2.307, 3.497]
+    library: PQClean
     source: "[bench]: PQClean; spread of x86-server, scaled so that the cost is the mean"
   ml-dsa-44-verify:
     cost: 22.2ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ml-dsa-65-sign:
     cost: 93.3ms
     factors: [0.3214, 0.3352, 0.3449, 0.4856, 0.7769, 1.288, 1.851, 2.203, 3.585]
+    library: PQClean
     source: "[bench]: PQClean; spread of x86-server, scaled so that the cost is the mean"
   ml-dsa-65-verify:
     cost: 37.6ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   # There is no ml-dsa-87-sign: in that benchmark it did not fit into the board's memory.
   ml-dsa-87-verify:
     cost: 65.2ms
     factors: *constant
+    library: PQClean
     source: "[bench]: PQClean"
   ec-p256-multiply:
     cost: 208ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "[bench]: ECDH P-256, whose shared secret is one multiplication"
   ec-p256-add:
     cost: 0.65ms
     factors: *constant
+    library: Mbed TLS 2.28.7
     source: "ec-p256-multiply / 320, its 256 doublings and 64 additions with a window of 4 bits"
     estimated: true
   modexp:
     512:
       cost: 17.72ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "half of rsa-oaep-decrypt 1024, which consists of two such exponentiations"
       estimated: true
     1024:
       cost: 124.8ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "half of rsa-oaep-decrypt 2048, which consists of two such exponentiations"
       estimated: true
     2048:
       cost: 526.5ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "half of rsa-oaep-decrypt 4096, which consists of two such exponentiations"
       estimated: true
     3072:
       cost: 1777ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "3.375 x modexp 2048: the time grows with the cube of the size"
       estimated: true
     4096:
       cost: 4212ms
       factors: *constant
+      library: Mbed TLS 2.28.7
       source: "8 x modexp 2048: the time grows with the cube of the size"
       estimated: true
   hmac-sha-256:
@@ -317,14 +360,17 @@ operations:
   ed25519-keygen:
     cost: 9.88ms
     factors: *constant
+    library: libsodium
     source: "[bench]: Ed25519 (libsodium), as Mbed TLS has none"
   ed25519-sign:
     cost: 12.36ms
     factors: *constant
+    library: libsodium
     source: "[bench]: Ed25519 (libsodium), as Mbed TLS has none"
   ed25519-verify:
     cost: 18.84ms
     factors: *constant
+    library: libsodium
     source: "[bench]: Ed25519 (libsodium), as Mbed TLS has none"
 measured:
   setup: one ESP32 in published benchmarks

@@ -135,7 +135,7 @@ operations:
     source: x86-server
     estimated: true
   sha-256:
-    intercept: 1.859us
+    intercept: 158.54ns
     perByte: 0.88752ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
     source: x86-server
@@ -232,22 +232,23 @@ operations:
         of that row
       estimated: true
   hmac-sha-256:
-    intercept: 3.718us
+    intercept: 317.08ns
     perByte: 0.88752ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
     source: sha-256 with twice its intercept, as HMAC hashes twice
     estimated: true
   sha-1:
-    intercept: 1.859us
+    intercept: 158.54ns
     perByte: 0.8316ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
     source: 'sha-256 with 0.937 x its time per byte: lelegard/shabench RESULTS.txt, EPYC 7543P'
     estimated: true
   sha-512:
-    intercept: 1.859us
+    intercept: 255.03ns
     perByte: 1.88ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
-    source: 'sha-256 with 2.118 x its time per byte: lelegard/shabench RESULTS.txt, EPYC 7543P'
+    source: 'sha-256 with 2.118 x its time per byte: lelegard/shabench RESULTS.txt, EPYC 7543P; intercept
+      measured with that of sha-256'
     estimated: true
   ed25519-keygen:
     cost: 114.3us

@@ -110,10 +110,11 @@ operations:
     factors: [0.8545, 0.9262, 0.957, 0.9721, 1.006, 1.025, 1.058, 1.11, 1.827]
     samples: 624
   sha-256:
-    intercept: 1.859us
+    intercept: 158.54ns
     perByte: 0.88752ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
     samples: 500
+    source: "the intercept is of a later calibrate, which looks the algorithm up only once, on another AMD EPYC"
   ecdsa-p256-keygen:
     cost: 79.04us
     factors: [0.971, 0.9795, 0.9829, 0.991, 1, 1.032, 1.247, 1.347, 1.519]
@@ -157,77 +158,77 @@ operations:
     cost: 38.261us
     factors: [0.8673, 0.9153, 0.9476, 0.976, 1, 1.013, 1.027, 1.036, 2.493]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-512-encaps:
     cost: 41.977us
     factors: [0.7732, 0.8084, 0.9035, 0.9672, 1, 1.02, 1.026, 1.032, 2.688]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-512-decaps:
     cost: 36.644us
     factors: [0.8131, 0.8476, 0.8811, 0.9574, 1, 1.02, 1.031, 1.039, 3.395]
     samples: 389
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-768-keygen:
     cost: 55.337us
     factors: [0.8051, 0.8692, 0.9103, 0.9532, 1, 1.019, 1.03, 1.042, 3.07]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-768-encaps:
     cost: 59.603us
     factors: [0.7704, 0.8026, 0.8461, 0.9222, 1, 1.019, 1.032, 1.059, 1.952]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-768-decaps:
     cost: 47.851us
     factors: [0.8198, 0.8629, 0.9045, 0.9741, 1, 1.012, 1.019, 1.048, 4.066]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-1024-keygen:
     cost: 83.114us
     factors: [0.8093, 0.8465, 0.881, 0.9715, 1, 1.016, 1.034, 1.527, 2.533]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-1024-encaps:
     cost: 84.481us
     factors: [0.8286, 0.8916, 0.9248, 0.9851, 1, 1.013, 1.025, 1.075, 2.77]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-kem-1024-decaps:
     cost: 59.824us
     factors: [0.8112, 0.8386, 0.8927, 0.9713, 1, 1.011, 1.022, 1.026, 2.109]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-dsa-44-sign:
     cost: 726.96us
     factors: [0.3365, 0.4429, 0.4842, 0.6519, 1, 1.571, 2.417, 2.959, 4.485]
     samples: 899 # medians of first and second half differ by 3.4 %
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-dsa-44-verify:
     cost: 179.72us
     factors: [0.8322, 0.8658, 0.8805, 0.9127, 1, 1.047, 1.138, 1.218, 1.626]
     samples: 100
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-dsa-65-sign:
     cost: 1.2081ms
     factors: [0.4137, 0.4314, 0.4439, 0.625, 1, 1.658, 2.383, 2.835, 4.615]
     samples: 527
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-dsa-65-verify:
     cost: 276.28us
     factors: [0.8245, 0.8583, 0.89, 0.9353, 1, 1.04, 1.185, 1.333, 1.397]
     samples: 158
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-dsa-87-sign:
     cost: 1.23ms
     factors: [0.4163, 0.4473, 0.6033, 0.6842, 1, 1.693, 2.518, 2.998, 4.21]
     samples: 474 # medians of first and second half differ by 6.5 %
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ml-dsa-87-verify:
     cost: 423.71us
     factors: [0.6586, 0.672, 0.6824, 0.8427, 1, 1.063, 1.138, 1.209, 1.292]
     samples: 762
-    source: "calibrate, OpenSSL 3.5.9 29 Sep 2026"
+    library: "OpenSSL 3.5.9 29 Sep 2026"
   ec-p256-multiply:
     cost: 89.89us
     factors: [0.869, 0.9485, 0.9651, 0.9826, 1, 1.054, 1.162, 1.204, 1.271]
@@ -265,22 +266,22 @@ operations:
       source: "3.609 x rsa-oaep-decrypt 4096, the ratio of medians on an Intel Xeon, OpenSSL 3.0.19; spread of that row"
       estimated: true
   hmac-sha-256:
-    intercept: 3.718us
+    intercept: 317.08ns
     perByte: 0.88752ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
     source: "sha-256 with twice its intercept, as HMAC hashes twice"
     estimated: true
   sha-1:
-    intercept: 1.859us
+    intercept: 158.54ns
     perByte: 0.8316ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
     source: "sha-256 with 0.937 x its time per byte: lelegard/shabench RESULTS.txt, EPYC 7543P"
     estimated: true
   sha-512:
-    intercept: 1.859us
+    intercept: 255.03ns
     perByte: 1.88ns
     factors: [0.7344, 0.7887, 0.805, 1.017, 1.036, 1.095, 1.415, 1.453, 1.647]
-    source: "sha-256 with 2.118 x its time per byte: lelegard/shabench RESULTS.txt, EPYC 7543P"
+    source: "sha-256 with 2.118 x its time per byte: lelegard/shabench RESULTS.txt, EPYC 7543P; intercept measured with that of sha-256"
     estimated: true
   ed25519-keygen:
     cost: 114.3us

@@ -161,7 +161,9 @@ ReviewPartyCosts(const AuthenticationScheme& scheme,
             if (step.from == party && names.insert(operation).second)
             {
                 computed.push_back(operation);
-                unused.erase(FindGivenCost(operation, given));
+                const auto found = FindGivenCost(operation, given);
+                const bool includesEcdsa = found.empty() && operation == "x509-verify";
+                unused.erase(includesEcdsa ? "ecdsa-p256-verify" : found);
             }
         }
     }

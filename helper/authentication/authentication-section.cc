@@ -427,6 +427,7 @@ class AuthenticationSection : public Section
                      ScenarioUse& use) const override
     {
         DescribePartyUse(point, use);
+        DescribeTlsUse(point, use);
     }
 
     void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override

@@ -25,6 +25,7 @@ class NetworkDescription;
 class ScenarioPoint;
 struct Diagnostic;
 struct OfferedLoad;
+struct ScenarioUse;
 struct SchemeStepRow;
 
 /// What the section `authentication` says. Internal.
@@ -59,6 +60,9 @@ AuthenticationScheme ReadScheme(const ScenarioPoint& point,
 /// Refuses an operation of a scheme for which a node of its party has no cost. Internal.
 /// @throws ScenarioError
 void CheckSchemeCosts(ScenarioPoint& point);
+
+/// Says which operations the parties of the rival `tls` compute, if any time is given. Internal.
+void DescribeTlsUse(const ScenarioPoint& point, ScenarioUse& use);
 
 /// Adds scheme_steps.csv and scheme_operations.csv, which need no simulation, to a description.
 /// Internal.

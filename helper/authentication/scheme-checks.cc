@@ -117,13 +117,14 @@ CheckTlsTimes(ScenarioPoint& point, const NodeIndex& index, const std::string& p
         }
         for (const auto& [host, profile] : ListPartyHosts(point, index, party))
         {
-            if (!profile->Has(operation))
+            if (!profile->WithGivenCosts(host->operations).Has(operation))
             {
                 point.Refuse(key,
                              "an algorithm with times in the profile " + host->profile,
                              {},
                              party + " needs " + std::string(GetCryptoOperationName(operation)) +
-                                 "; add it by hand, or by calibrate --extend");
+                                 "; set hosts." + host->name +
+                                 ".operations, or add it by calibrate --extend");
             }
         }
     }

@@ -107,9 +107,13 @@ class SchemeTables
 
     const std::shared_ptr<const CryptoProfile>& GetProfile(const std::string& party)
     {
-        const auto& name = GetHost(party).profile;
-        auto& profile = m_profiles[name];
-        profile = profile ? profile : std::make_shared<CryptoProfile>(CryptoProfile::Load(name));
+        const auto& host = GetHost(party);
+        auto& profile = m_profiles[host.name];
+        if (!profile)
+        {
+            profile = std::make_shared<CryptoProfile>(
+                CryptoProfile::Load(host.profile).WithGivenCosts(host.operations));
+        }
         return profile;
     }
 
@@ -188,7 +192,7 @@ class SchemeTables
     const ScenarioPoint& m_point;
     NodeIndex m_hosts;
     uint32_t m_mtu;                                                         //!< [B]
-    std::map<std::string, std::shared_ptr<const CryptoProfile>> m_profiles; //!< by name or path
+    std::map<std::string, std::shared_ptr<const CryptoProfile>> m_profiles; //!< by host
     std::size_t m_firstOfStep{0}; //!< the place in `computations` where the latest step begins
 };
 

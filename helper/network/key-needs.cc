@@ -61,7 +61,9 @@ bool
 IsCharged(const std::string& name, const GivenCosts& given, const RoleUse& use)
 {
     const auto takesIt = [&](const std::string& operation) {
-        return FindGivenCost(operation, given) == name;
+        const auto found = FindGivenCost(operation, given);
+        const bool isIncluded = operation == "x509-verify" && name == "ecdsa-p256-verify";
+        return found == name || (found.empty() && isIncluded);
     };
     return std::any_of(use.operations.begin(), use.operations.end(), takesIt);
 }
@@ -302,8 +304,8 @@ ComputedOperation()
             return use.runsProgram || IsCharged(value.name, {{value.name, Time()}}, use);
         },
         {"no effect, because none of its nodes is charged this cost",
-         "only the steps of a scheme and node.compute are; TLS, key verification and the ledger "
-         "take their costs from the host's profile",
+         "only schemes, the rival tls and node.compute are; other TLS connections, key "
+         "verification and the ledger take their costs from the host's profile",
          DiagnosticCode::UNUSED_COST},
         SuggestComputedOperation};
     return need;

@@ -302,9 +302,9 @@ DescribeNetwork()
             "Crypto profile of the host, which lists the CPU time of each cryptographic operation. "
             "Default: crypto.profile.").AsProfile(HOST_PROFILES),
         Structure("hosts.*.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
-            "CPU times of operations by name, for authentication schemes and for node.compute in "
-            "device programs. They add to those of the host's profile, or override them. TLS, key "
-            "verification and the ledger always use the profile.")
+            "CPU times of operations by name, for authentication schemes, their rival tls, and "
+            "node.compute in device programs. They add to those of the host's profile, or override "
+            "them. Other TLS connections, key verification and the ledger always use the profile.")
             .Optional().AsCost("given time of an operation").Needs(ComputedOperation())
             .Needs(NoOtherCost()),
         Attribute("hosts.*.cores", "Host", "Cores").AsSetting("number of cores", ifParallel)

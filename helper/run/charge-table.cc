@@ -8,6 +8,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
+#include "ns3/operation-name.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-quantity.h"
 
@@ -71,6 +72,7 @@ ChargeTable::ReadProfile(const std::string& nameOrPath)
     {
         return;
     }
+    m_costs.emplace(nameOrPath, CryptoProfile::Load(nameOrPath));
     const ProfileFile file(HOST_PROFILES, nameOrPath);
     std::optional<ProfileFile> lender;
     if (const auto named = file.GetCheckedRoot().Get("operations"); named.value.IsScalar())
@@ -102,11 +104,13 @@ ChargeTable::Add(const Nodes& nodes,
                  const ChargedOperations& charged)
 {
     auto& profile = m_profiles.at(nameOrPath);
+    const auto& costs = m_costs.at(nameOrPath);
     for (const auto& entry : charged.GetAll())
     {
         const auto& [operation, bits] = entry;
         const auto& rows = profile[operation];
-        auto& substitute = m_charged[{nodes.role, nodes.host, nodes.profile}][entry];
+        auto& [substitute, origin] = m_charged[{nodes.role, nodes.host, nodes.profile}][entry];
+        origin = costs.Has(operation) ? GetOriginName(costs.GetOrigin(operation, bits)) : "missing";
         auto row = rows.lower_bound(bits);
         if (row == rows.end())
         {
@@ -130,12 +134,13 @@ ChargeTable::MakeTable(uint64_t run) const
         ChargeRow row;
         row.run = run;
         std::tie(row.role, row.host, row.profile) = nodes;
-        for (const auto& [entry, substitute] : operations)
+        for (const auto& [entry, charge] : operations)
         {
             const auto& [operation, bits] = entry;
             row.operation = GetCryptoOperationName(operation);
             row.keyBits = bits > 0 ? std::optional<uint64_t>(bits) : std::nullopt;
-            row.unknown = substitute;
+            row.unknown = charge.substitute;
+            row.origin = charge.origin;
             AddRow(table, row);
         }
     }
@@ -150,11 +155,11 @@ ChargeTable::GetWarnings() const
     for (const auto& [nodes, operations] : m_charged)
     {
         const auto& [role, host, profile] = nodes;
-        for (const auto& [entry, substitute] : operations)
+        for (const auto& [entry, charge] : operations)
         {
-            if (!substitute.empty())
+            if (!charge.substitute.empty())
             {
-                families[{host, profile, substitute}].emplace(
+                families[{host, profile, charge.substitute}].emplace(
                     GetOperationFamily(GetCryptoOperationName(entry.first)));
             }
         }
@@ -174,6 +179,39 @@ ChargeTable::GetWarnings() const
             "measure them with 'openssl speed', and run 'calibrate --speed' again"));
     }
     return warnings;
+}
+
+std::optional<Diagnostic>
+ChargeTable::FindIgnoredCosts(const std::string& host, const GivenCosts& given) const
+{
+    std::set<std::string> ignored;
+    for (const auto& [nodes, operations] : m_charged)
+    {
+        for (const auto& [entry, charge] : operations)
+        {
+            const auto& [operation, bits] = entry;
+            const std::string name(GetCryptoOperationName(operation));
+            const auto sized = bits > 0 ? name + "(" + std::to_string(bits) + ")" : name;
+            const bool isGiven =
+                bits > 0 ? !FindGivenCost(sized, given).empty() : given.count(name) > 0;
+            if (std::get<1>(nodes) == host && isGiven && OperationName(name).entry)
+            {
+                ignored.insert(sized);
+            }
+        }
+    }
+    if (ignored.empty())
+    {
+        return std::nullopt;
+    }
+    return Diagnostic::Because(DiagnosticCode::UNUSED_COST,
+                               {},
+                               "hosts." + host + ".operations",
+                               "TLS connections, key verification or the ledger were charged the "
+                               "profile's time of " +
+                                   ListNames(ignored, " and ") + ", and not the given one",
+                               "to change it for them, write it into a profile that extends this "
+                               "host's");
 }
 
 } // namespace iotledger

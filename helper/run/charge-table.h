@@ -9,9 +9,11 @@
 
 #include "ns3/cost-rows.h"
 #include "ns3/crypto-profile.h"
+#include "ns3/operation-cost.h"
 #include "ns3/scenario-error.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -61,6 +63,11 @@ class ChargeTable
     /// @return a warning for each host that was charged unknown costs.
     std::vector<Diagnostic> GetWarnings() const;
 
+    /// @return a warning if a @p host was charged the profile's cost of an operation whose time is
+    /// @p given for it.
+    std::optional<Diagnostic> FindIgnoredCosts(const std::string& host,
+                                               const GivenCosts& given) const;
+
   private:
     /// By key size [bit], or else 0: where an unknown cost comes from; empty for any other cost.
     using Substitutes = std::map<uint32_t, std::string>;
@@ -68,9 +75,18 @@ class ChargeTable
     /// By name or path, then by operation.
     std::map<std::string, std::map<CryptoOperation, Substitutes>> m_profiles;
 
-    /// By role, host and profile: each charged operation, with its entry of Substitutes.
+    std::map<std::string, CryptoProfile> m_costs; //!< by name or path
+
+    /// What charges.csv says of a charged operation.
+    struct Charge
+    {
+        std::string substitute; //!< its entry of Substitutes
+        std::string origin;
+    };
+
+    /// By role, host and profile.
     std::map<std::tuple<std::string, std::string, std::string>,
-             std::map<ChargedOperations::Entry, std::string>>
+             std::map<ChargedOperations::Entry, Charge>>
         m_charged;
 };
 

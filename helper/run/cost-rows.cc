@@ -107,7 +107,8 @@ ChargeRow::Describe()
     using Row = ChargeRow;
     static const auto table = DescribeTable("charges", ResultTable::Join::DISTINCT,
         "One row for each operation of a host profile whose cost the run charged to nodes of a "
-        "role at least once.", {
+        "role at least once. The operations that begin with tls- are the remainder of a TLS "
+        "handshake, and are listed even if the profile lacks them.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("host", &Row::host, "", "The nodes' entry of hosts."),
@@ -119,6 +120,9 @@ ChargeRow::Describe()
         Column("unknown", &Row::unknown, "",
             "If the cost is unknown for the profile's machine, where the charged time comes from, "
             "such as: taken from raspberry-pi-4. Otherwise empty."),
+        Column("origin", &Row::origin, "",
+            "Where the cost comes from: measured, published or estimated. It is missing if the "
+            "profile lacks this remainder, so that no time was charged."),
     });
     return table;
 }

@@ -74,6 +74,7 @@ struct ChargeRow
     std::string_view operation;
     std::optional<uint64_t> keyBits;
     std::string unknown;
+    std::string origin;
 };
 
 } // namespace iotledger

@@ -365,6 +365,17 @@ Simulation::Finish()
     {
         statistics.diagnostics.push_back(std::move(warning));
     }
+    // Without these sections nothing takes a given time, and the scenario's check has said so.
+    if (m_network.scenario.Has("authentication") || m_network.scenario.Has("devices"))
+    {
+        for (const auto& host : m_network.scenario.Get<NetworkSettings>().hosts)
+        {
+            if (auto warning = m_charges->FindIgnoredCosts(host.name, host.operations))
+            {
+                statistics.diagnostics.push_back(std::move(*warning));
+            }
+        }
+    }
     AppendRunWarnings(statistics.diagnostics, m_network.omissions->Finish());
     statistics.warnings = ToLines(statistics.diagnostics);
     // Each partition describes all nodes, and their tables are appended.

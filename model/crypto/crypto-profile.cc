@@ -24,22 +24,25 @@ namespace iotledger
 namespace
 {
 
-/// A part of the remainder of a TLS handshake, as a multiple of an operation of the same library.
+/// A part of the remainder of a TLS handshake, as a multiple of operations of the same library.
 struct RemainderRatio
 {
     CryptoOperation part;
-    CryptoOperation basis;
+    std::vector<CryptoOperation> basis;
     double ratio;
 };
 
-/// Medians of `calibrate` with OpenSSL 3.0 on a virtual AMD EPYC: see doc/calibrate.rst.
-constexpr std::array<RemainderRatio, 5> OPENSSL_REMAINDER{{
-    {CryptoOperation::TLS_SERVER_FULL, CryptoOperation::X25519_DERIVE, 4.5},
-    {CryptoOperation::TLS_SERVER_RESUMED, CryptoOperation::X25519_DERIVE, 3.7},
-    {CryptoOperation::TLS_CLIENT_FULL, CryptoOperation::X25519_DERIVE, 3.5},
-    {CryptoOperation::TLS_CLIENT_RESUMED, CryptoOperation::X25519_DERIVE, 3.5},
-    {CryptoOperation::TLS_TICKET_CERTIFICATE, CryptoOperation::X509_VERIFY, 0.7},
-}};
+/// @return the ratios that `calibrate` measures with OpenSSL 3.0 on a virtual AMD EPYC.
+std::vector<RemainderRatio>
+ListRemainderRatios()
+{
+    const std::vector keyExchange{CryptoOperation::X25519_KEYGEN, CryptoOperation::X25519_DERIVE};
+    return {{CryptoOperation::TLS_SERVER_FULL, keyExchange, 2.1},
+            {CryptoOperation::TLS_SERVER_RESUMED, keyExchange, 1.8},
+            {CryptoOperation::TLS_CLIENT_FULL, keyExchange, 2.1},
+            {CryptoOperation::TLS_CLIENT_RESUMED, keyExchange, 1.6},
+            {CryptoOperation::TLS_TICKET_CERTIFICATE, {CryptoOperation::X509_VERIFY}, 0.7}};
+}
 
 /// @return where the figures of a row come from. @throws std::invalid_argument if it does not tell
 CostOrigin
@@ -147,10 +150,11 @@ CryptoProfile::WithGivenCosts(const std::map<std::string, Time>& given) const
     if (const auto verification = copy.FindGiven(CryptoOperation::ECDSA_P256_VERIFY, 0))
     {
         const auto rows = std::make_shared<Rows>(*m_rows);
-        const auto& included = rows->at(static_cast<std::size_t>(CryptoOperation::ECDSA_P256_VERIFY));
+        auto& included = rows->at(static_cast<std::size_t>(CryptoOperation::ECDSA_P256_VERIFY)).front();
         auto& certificate = rows->at(static_cast<std::size_t>(CryptoOperation::X509_VERIFY)).front();
-        certificate.fixed = std::max(0.0, certificate.fixed - included.front().fixed) +
-                            static_cast<double>(verification->GetNanoSeconds());
+        const double decoding = std::max(0.0, certificate.fixed - included.fixed);
+        included.fixed = static_cast<double>(verification->GetNanoSeconds());
+        certificate.fixed = decoding + included.fixed;
         certificate.factors.assign(m_levels.size(), 1);
         certificate.origin = CostOrigin::ESTIMATED;
         copy.m_rows = rows;
@@ -260,15 +264,21 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
 void
 CryptoProfile::EstimateTlsRemainder(Rows& rows)
 {
-    for (const auto& [part, basis, ratio] : OPENSSL_REMAINDER)
+    for (const auto& [part, basis, ratio] : ListRemainderRatios())
     {
         auto& own = rows[static_cast<std::size_t>(part)];
-        if (own.empty())
+        if (!own.empty())
         {
-            own = rows[static_cast<std::size_t>(basis)];
-            own.front().fixed *= ratio;
-            own.front().origin = CostOrigin::ESTIMATED;
+            continue;
         }
+        Row estimate = rows[static_cast<std::size_t>(basis.front())].front();
+        estimate.fixed = 0;
+        estimate.origin = CostOrigin::ESTIMATED;
+        for (const auto operation : basis)
+        {
+            estimate.fixed += ratio * rows[static_cast<std::size_t>(operation)].front().fixed;
+        }
+        own.push_back(estimate);
     }
 }
 

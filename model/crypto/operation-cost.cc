@@ -127,6 +127,10 @@ OperationCost::OperationCost(const std::string& name,
     m_operation = entry->operation;
     m_size = ReadOperationSize(name, *profile);
     m_profile = std::move(profile);
+    if (m_operation == CryptoOperation::X509_VERIFY && !given.empty()) // it verifies a signature
+    {
+        m_profile = std::make_shared<CryptoProfile>(m_profile->WithGivenCosts(given));
+    }
 }
 
 Time

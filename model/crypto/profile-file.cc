@@ -142,6 +142,64 @@ DigestProfileText(const std::string& text)
     return SharedBytes(Sha256Digest(SharedBytes(text))).ToHex();
 }
 
+/// Names @p library in each row of an @p operation that names none.
+void
+NameLibrary(ScenarioValue& operation, const ScenarioValue& library)
+{
+    if (!operation.Find("factors")) // it has a row for each key size
+    {
+        for (auto& size : operation.entries)
+        {
+            NameLibrary(size.value, library);
+        }
+    }
+    else if (!operation.Find("library"))
+    {
+        operation.Put("library", library);
+    }
+}
+
+/// Adds the keys and the operations that a host profile lacks, from the one that it extends.
+void
+ExtendProfile(ScenarioValue& root)
+{
+    const auto named = ProfileValue{root, "", nullptr}.Get("extends");
+    const auto path = FindShippedProfiles() / (named.GetText() + ".yaml");
+    std::error_code unreadable;
+    if (named.GetText().find('/') != std::string::npos || !std::filesystem::exists(path, unreadable))
+    {
+        named.Refuse("one of " + ListNames(ListProfiles(FindShippedProfiles())));
+    }
+    const ProfileFile file(HOST_PROFILES, path.string());
+    ScenarioValue base = file.GetCheckedRoot().value;
+    ScenarioValue operations = *base.Find("operations");
+    if (!operations.IsMap())
+    {
+        named.Refuse("a profile with operations of its own, such as " + operations.text);
+    }
+    for (auto& operation : operations.entries)
+    {
+        NameLibrary(operation.value, *base.Find("library"));
+    }
+    if (const auto own = ProfileValue{root, "", nullptr}.Find("operations"))
+    {
+        for (const auto& operation : own->GetEntries("a map"))
+        {
+            operations.Put(operation.GetName(), operation.value);
+        }
+    }
+    root.Put("operations", std::move(operations));
+    root.Erase("extends");
+    base.Erase("name");
+    for (const auto& entry : base.entries)
+    {
+        if (!root.Find(entry.key))
+        {
+            root.entries.push_back(entry);
+        }
+    }
+}
+
 } // namespace
 
 std::string
@@ -193,6 +251,10 @@ ProfileFile::ProfileFile(const ProfileKind& kind, const std::string& nameOrPath)
         digest = m_digest;
     }
     m_root = root;
+    if (kind.name == HOST_PROFILES.name && m_root.Find("extends"))
+    {
+        ExtendProfile(m_root);
+    }
 }
 
 const std::string&

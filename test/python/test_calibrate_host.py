@@ -73,7 +73,6 @@ OF_PAPERS = {
     "sha-1": 10,
     "sha-512": 20,
     "hmac-sha-256": 40,
-    "ecdh-p256-derive": 200,
     "ec-p256-multiply": 200,
     "ed25519-sign": 100,
     "ed25519-verify": 400,
@@ -380,6 +379,8 @@ def test_operations_of_papers_are_read_or_follow_from_their_relatives(capfd):
     assert [host.mean(power) for power in powers] == pytest.approx([0.005, 0.025], rel=0.1)
     assert host.mean(Operation("ed25519-keygen")) == pytest.approx(100e-6, rel=0.1)
     assert all(map(host.is_scaled, [*powers, Operation("ed25519-keygen")]))
+    # The check of the peer's key is a second multiplication (NIST SP 800-56A, section 5.6.2.3.3).
+    assert 2 * 200e-6 < host.mean(Operation("ecdh-p256-derive")) < 2.6 * 200e-6
 
 
 @pytest.mark.parametrize(
@@ -436,7 +437,7 @@ def test_the_printed_command_measures_the_rest(capfd):
     subprocess.run(command, shell=True, check=True, env={"PATH": f"{Path.cwd()}:{os.defpath}"})
 
     timings = speed_output.read_file(Path("board.txt")).timings
-    assert len([row for row in timings if row.name != "rsa-keygen"]) == 10 + 8 + 4 + 7
+    assert len([row for row in timings if row.name != "rsa-keygen"]) == 10 + 8 + 4 + 6
 
 
 @pytest.mark.long
@@ -467,7 +468,9 @@ def test_extend_adds_the_operations_that_a_profile_lacks(shipped):
     old, new = HostCosts(Path("old.yaml")), HostCosts(Path("new.yaml"))
     assert all(new.rows[row] == old.rows[row] for row in old.rows if not row.name.startswith("ml-"))
     added = [row for row in new.rows if row not in old.rows and not row.name.startswith("ml-")]
-    assert len(added) == 8 + 5 and all("samples" in new.rows[row] for row in added)
+    remainder = 5 if shipped == "x86-server" else 0  # libssl's says nothing of another library
+    assert len(added) == 8 + 5 + remainder and all("samples" in new.rows[row] for row in added)
+    assert all(new.libraries[row].startswith("OpenSSL") for row in added)
     assert new.mean(Operation("ec-p256-add")) < new.mean(Operation("ec-p256-multiply")) / 5
 
 

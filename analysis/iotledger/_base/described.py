@@ -1124,6 +1124,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "The rest of the latency: links, retransmissions, TCP's handshake and an MQTT broker."),
             "retransmissions": ("integer", "", "How often a retransmission timer of UDP expired."),
+            "resumed": (
+                "integer", "",
+                "1 for a TLS handshake that resumed a session, and 0 for a full one. Empty for other schemes, and"
+                " unless the outcome is ok."),
         },
     },
     "balance": {
@@ -1369,7 +1373,8 @@ TABLES: dict[str, dict[str, Any]] = {
     "charges": {
         "row": (
             "One row for each operation of a host profile whose cost the run charged to nodes of a role at least "
-            "once."),
+            "once. The operations that begin with tls- are the remainder of a TLS handshake, and are listed even "
+            "if the profile lacks them."),
         "join": "distinct",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1384,6 +1389,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "If the cost is unknown for the profile's machine, where the charged time comes from, such as: "
                 "taken from raspberry-pi-4. Otherwise empty."),
+            "origin": (
+                "text", "",
+                "Where the cost comes from: measured, published or estimated. It is missing if the profile lacks "
+                "this remainder, so that no time was charged."),
         },
     },
     "checks": {

@@ -14,6 +14,7 @@ from typing import Any, Iterable, Iterator
 
 import yaml
 
+from .._base.places import PROFILES
 from .._base.text import human, listed
 from .._base.text_encoding import decode
 from .._store.profile_facts import BY_KEY_SIZE
@@ -61,6 +62,7 @@ MAIN_FIGURES = {
     "certificate verification": Operation("x509-verify"),
     "X25519 key agreement": Operation("x25519-derive"),
     "P-256 point multiplication": Operation("ec-p256-multiply"),
+    "TLS server, beyond its operations": Operation("tls-server-full"),
     "ML-KEM-768 decapsulation": Operation("ml-kem-768-decaps"),
     "AES-128-GCM, 16 KB": Operation("aes-128-gcm-encrypt"),
     "SHA-256, 16 KB": Operation("sha-256"),
@@ -74,15 +76,25 @@ class HostCosts:
         self.path = path.absolute()
         loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
         content = yaml.load(decode(path.read_bytes()), loader)
-        if isinstance(content["operations"], str):  # the name of the profile that has them
+        if isinstance(content.get("operations"), str):  # the name of the profile that has them
             content = yaml.load(
                 decode(find_host_profile(content["operations"]).read_bytes()), loader
             )
-        self.quantiles = [float(level) for level in content["quantiles"]]
+        self.quantiles: list[float] = []
         self.rows: dict[Operation, dict[str, Any]] = {}
-        for name, entry in content["operations"].items():
+        self.libraries: dict[Operation, str] = {}
+        if "extends" in content:
+            base = HostCosts(PROFILES / f"{content['extends']}.yaml")
+            self.quantiles, self.rows, self.libraries = base.quantiles, base.rows, base.libraries
+            content = {"library": base.library, **content}
+        self.library: str = content["library"]
+        if "quantiles" in content:
+            self.quantiles = [float(level) for level in content["quantiles"]]
+        for name, entry in content.get("operations", {}).items():
             sizes = entry if name.startswith(BY_KEY_SIZE) else {0: entry}
-            self.rows.update({Operation(name, int(bits)): row for bits, row in sizes.items()})
+            for bits, row in sizes.items():
+                self.rows[Operation(name, int(bits))] = row
+                self.libraries[Operation(name, int(bits))] = row.get("library", self.library)
 
     def costs(
         self, operation: Operation, quantiles: list[float], data_bytes: int = RECORD_BYTES

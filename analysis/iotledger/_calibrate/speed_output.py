@@ -179,10 +179,6 @@ class _Reader:
             found = f"only {list_rows(ignored)}" if ignored else "none"
             raise Mismatch(expected, found, hint=hint, file=self._file, is_quoted=False)
         timings = self._choose()
-        if agreement := timings.get(Operation("ecdh-p256-derive")):
-            timings[
-                Operation("ec-p256-multiply")
-            ] = agreement  # the peer's key is checked only once
         warnings = [f"{self._file}:{line}: {text}" for text, line in self._warnings.items()]
         return SpeedOutput(timings, self._library, warnings, ignored)
 
@@ -400,4 +396,6 @@ def _name_columns(row: str, count: int) -> list[Operation | None]:
         return [Operation("ed25519-sign"), Operation("ed25519-verify")]
     if row.startswith("ecdsa"):
         return [Operation("ecdsa-p256-sign"), Operation("ecdsa-p256-verify")]
-    return [Operation("x25519-derive" if "x25519" in row else "ecdh-p256-derive")]
+    # `openssl speed` checks the peer's key only once. On P-256 that check is a further
+    # multiplication, which ecdh-p256-derive includes. An X25519 key needs none (RFC 7748).
+    return [Operation("x25519-derive" if "x25519" in row else "ec-p256-multiply")]

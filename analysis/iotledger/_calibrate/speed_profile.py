@@ -34,6 +34,7 @@ RELATIVES: dict[str, list[str]] = {
     "ed25519-*": ["ed25519-sign", "x25519-*", "ecdsa-p256-verify", "ec*"],
     "ecdsa-p256-keygen": ["ecdsa-p256-sign", "ec*"],
     "ec-p256-add": ["ec-p256-multiply", "ecdsa-p256-verify", "ec*", "x25519-*"],
+    "ecdh-p256-derive": ["ec-p256-multiply", "ecdsa-p256-verify", "ec*", "x25519-*"],
     "x25519-*": ["x25519-*", "ecdsa-p256-verify", "ec*"],
     "ec*": ["ecdsa-p256-verify", "ec*", "x25519-*"],
     "x509-*": ["ecdsa-p256-verify", "ec*", "x25519-*"],
@@ -167,6 +168,8 @@ class SpeedProfile:
         # No output has sockets, so they are an estimate in each of these profiles.
         if operation.family is not Family.SOCKET:
             row["base"] = base
+        if operation.family is Family.PUBLIC_KEY:
+            row["library"] = self._base.libraries[operation]
         return row
 
     def _scale(self, operation: Operation, relative: Operation) -> tuple[dict[int, float], str]:
@@ -218,7 +221,6 @@ def to_arguments(operation: Operation, version: tuple[int, ...] = ()) -> str:
         "sha-512": "-evp sha512",
         "ecdsa-p256-sign": "ecdsap256",
         "ecdsa-p256-verify": "ecdsap256",
-        "ecdh-p256-derive": "ecdhp256",
         "ec-p256-multiply": "ecdhp256",
         "x25519-derive": "ecdhx25519",
     }.get(operation.name, "")

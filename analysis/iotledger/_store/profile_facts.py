@@ -23,6 +23,8 @@ from . import accuracy, mentions
 from .accuracy import entries, text_of
 
 if TYPE_CHECKING:
+    import yaml
+
     from .._core import Diagnostic, ProfilePlace
 
 FIELD = "profileFacts"  # of a run's manifest, by PREFIX:VALUE
@@ -40,6 +42,8 @@ ALIASES = {("mqtt.profile", "none"): "mosquitto"}  # deprecated values of keys
 BY_KEY_SIZE = ("rsa-", "modexp")  # the start of the operations that have a row for each key size
 # The last operations of a shipped host profile, which no run of an earlier release could use.
 ADDED_ROWS = re.compile(rb"(?m)^  ec-p256-multiply:.*\n(?: .*\n)*")
+# The names of the libraries in a shipped host profile's rows, which change no cost.
+ROW_LIBRARIES = re.compile(rb"(?m)^    +library: .*\n|(?<=\], )library: [^,]*, ")
 
 Facts = Mapping[str, Any]  # see `_parse`
 
@@ -179,13 +183,28 @@ def built_in() -> dict[str, Facts]:
 
 
 def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
-    """Whether a run used these costs: the file may since have got ADDED_ROWS and `measured`."""
-    texts = [content, ADDED_ROWS.sub(b"", content)]
+    """Whether a run used these costs: the file may since have got `measured`, ADDED_ROWS and
+    ROW_LIBRARIES.
+    """
+    without_libraries = ROW_LIBRARIES.sub(b"", content)
+    texts = [content, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
     texts += [text.split(b"\nmeasured:")[0] + b"\n" for text in texts]
     whole, *earlier = (hashlib.sha256(text).hexdigest() for text in texts)
     copy = COPY.fullmatch(value)
     is_copy = bool(copy and whole.startswith(copy[1]))
     return is_copy or any(digest in digests for digest in (whole, *earlier))
+
+
+def _compose_base(top: Mapping[str, yaml.Node]) -> dict[str, yaml.Node]:
+    """Return the entries of the shipped profile that a profile extends, if there is one."""
+    path = PROFILES / f"{text_of(top.get('extends'))}.yaml"
+    if not path.is_file():
+        return {}
+    extended = accuracy.compose(path.read_bytes(), path.name)
+    base = _compose_base(extended)
+    if "operations" in base and "operations" in extended:
+        extended["operations"].value[:0] = base["operations"].value  # later entries override these
+    return {**base, **extended}
 
 
 @lru_cache(maxsize=64)
@@ -197,14 +216,18 @@ def _parse(content: bytes, file: str) -> Facts:
     `partlyEstimated`, `rsaBits`, `modexpBits` and `lender`.
     """
     facts: dict[str, Any] = {}
-    top = {}
+    top: dict[str, yaml.Node] = {}
+    base: dict[str, yaml.Node] = {}
     try:
         top = accuracy.compose(content, file)
+        base = _compose_base(top)
+        top = {**base, **top}
         facts["measured"] = accuracy.read(top[accuracy.KEY], file) if accuracy.KEY in top else None
     except ValueError as error:
         facts["problem"] = str(error)
     rows = {}
-    for name, operation in entries(top.get("operations")).items():
+    operations = {**entries(base.get("operations")), **entries(top.get("operations"))}
+    for name, operation in operations.items():
         sizes = entries(operation) if name.startswith(BY_KEY_SIZE) else {"": operation}
         rows.update({f"{name} {bits}".strip(): entries(row) for bits, row in sizes.items()})
     is_calibrated = any("samples" in row for row in rows.values())

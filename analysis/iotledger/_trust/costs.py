@@ -61,6 +61,7 @@ class Use:
     has_powers: bool = False  # whether the run took power figures from a host profile
     unknown: Mapping[str, str] = field(default_factory=dict)  # see `_Point.unknown`
     is_large: bool = False  # whether `facts` has the error and range of `measured.largeMachines`
+    missing: Sequence[str] = ()  # the parts of a TLS handshake's remainder that a profile lacks
 
     @property
     def weight(self) -> float:
@@ -69,7 +70,7 @@ class Use:
         return max(
             [
                 WEIGHTS.get(self.kind, OTHER) if is_known else UNDESCRIBED,
-                ESTIMATES if self.estimated else 0.0,
+                ESTIMATES if self.estimated or self.missing else 0.0,
                 UNKNOWN if self.unknown else 0.0,
                 *(departure.weight for departure in self.departures),
             ]
@@ -91,6 +92,10 @@ class _Point:
     # from, such as `taken from raspberry-pi-4`.
     unknown: defaultdict[tuple[str, str], dict[str, str]] = field(
         default_factory=lambda: defaultdict(dict)
+    )
+    # By role, host and origin, the operations of charges.csv. Earlier releases have no origins.
+    origins: defaultdict[tuple[str, str, str], set[str]] = field(
+        default_factory=lambda: defaultdict(set)
     )
     # By host, the power figures that it takes from its profile, such as `idle power`.
     powers: defaultdict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
@@ -119,13 +124,15 @@ def _describe_points(tables: Tables) -> dict[int, _Point]:
         points[row["point"]].powers[row["host"]].add(f"{state} power")
 
     if "charges" in tables:
-        for rows in tables.pieces("charges", ["role", "host", "operation", "key_bits", "unknown"]):
+        columns = ["role", "host", "operation", "key_bits", "unknown", "origin"]
+        for rows in tables.pieces("charges", columns):
             for row in records(rows.drop(columns="run").drop_duplicates()):
                 point = points[row["point"]]
                 if point.charged is None:
                     point.charged = defaultdict(set)
                 operation = f"{row['operation']} {row['key_bits']}".strip()
                 point.charged[row["role"], row["host"]].add(operation)
+                point.origins[row["role"], row["host"], row.get("origin", "")].add(operation)
                 if row.get("unknown"):  # earlier releases lack the column
                     point.unknown[row["role"], row["host"]][operation] = row["unknown"]
     return dict(points)
@@ -238,7 +245,8 @@ def _scaled(conditions: Conditions, least_weight: float = SCALED) -> list[Depart
 def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
     """Yield a host profile with its estimates, unless the run took nothing from it."""
     facts = use.facts or {}
-    charged = set() if point.charged is None else point.charged[row["role"], row["host"]]
+    missing = point.origins[row["role"], row["host"], "missing"]
+    charged = set() if point.charged is None else point.charged[row["role"], row["host"]] - missing
     used = charged | point.powers[row["host"]]
     estimated = used.intersection(facts.get("estimated", ()))
     for operation in charged:
@@ -247,12 +255,14 @@ def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
         is_interpolated = bits and bits not in sizes
         if facts.get("lender") or is_interpolated:
             estimated.add(operation)
-    if used or use.departures or point.charged is None:
-        partly_estimated = used.intersection(facts.get("partlyEstimated", ()))
+    partly_estimated = used.intersection(facts.get("partlyEstimated", ()))
+    estimated |= point.origins[row["role"], row["host"], "estimated"] - partly_estimated
+    if used or missing or use.departures or point.charged is None:
         yield replace(
             use,
             estimated=sorted(estimated),
             unknown=point.unknown[row["role"], row["host"]],
             partly_estimated=sorted(partly_estimated),
             has_powers=bool(point.powers[row["host"]]),
+            missing=sorted(missing),
         )

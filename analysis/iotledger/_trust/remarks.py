@@ -54,6 +54,9 @@ class Cost:
     unknown: Mapping[str, str] = field(default_factory=dict)
     """The operations in use whose cost is unknown, each with where its time comes from, such as
     `taken from raspberry-pi-4`. They are also in `estimated`."""
+    missing: Sequence[str] = ()
+    """The parts of the remainder of a TLS handshake, such as `tls-client-full`, that the run needed
+    and a host profile lacks. No time was charged for them."""
 
     @property
     def unknown_origins(self) -> str:
@@ -135,6 +138,16 @@ def of_unknown(cost: Cost) -> Remark:
         for most in range(MOST_NAMED, 0, -1)
     ]
     return Remark(UNKNOWN, 1.0, [*versions, f"{lead}, {origins}."])
+
+
+def describe_missing_remainder(profile: str) -> Remark:
+    """Return the remark about a host profile that lacks the remainder of a TLS handshake."""
+    name = shortened(profile, ranges.MOST_LETTERS)
+    versions = [
+        f"A TLS handshake on {name} is charged only its operations; the remainder is not measured.",
+        f"TLS on {name} lacks the handshake's remainder.",
+    ]
+    return Remark(PLAIN, 1.0, versions)
 
 
 def of_cost(

@@ -148,6 +148,11 @@ class Shares:
         return max(found, key=lambda assumed: assumed[1]) if found else None
 
     @property
+    def includes_handshakes(self) -> bool:
+        """Whether the figure is of authentications, each of which can be a TLS handshake."""
+        return self._table == "authentications"
+
+    @property
     def passes_broker(self) -> bool:
         """Whether the figure's operations pass a broker, or are not known."""
         return self._is_on_path(Use(BROKER, "", "", None))

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import weakref
 from dataclasses import asdict, dataclass, field
+from pathlib import PurePath
 from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
 from .._base.text import listed
@@ -125,6 +126,7 @@ class _Row:
             note,
             measured.get("source", ""),
             dict(sorted(entry for _, use in self.uses for entry in use.unknown.items())),
+            sorted({name for _, use in self.uses for name in use.missing}),
         )
 
 
@@ -169,6 +171,9 @@ def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tupl
     for row, cost in rows:
         uses = [use for point, use in row.uses if point == shares.focus.point]
         share = max(map(shares.of, uses), default=0.0)
+        if cost.missing and (shares.includes_handshakes or share >= REAL):
+            name = PurePath(row.first.profile).name.removesuffix(".yaml")
+            yield f"remainder of {cost.title}", remarks.describe_missing_remainder(name)
         if share >= REAL:
             facts = row.first.facts
             measured = None if facts is None else facts.get("measured", {})
@@ -211,6 +216,8 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
             here.append(f"Estimates: {', '.join(estimated)}.")
         if cost.partly_estimated:
             here.append(f"Partly estimates: {', '.join(cost.partly_estimated)}.")
+        if cost.missing:
+            here.append(f"Not measured, and so not charged: {', '.join(cost.missing)}.")
         title = capital(cost.title.removeprefix("the "))
         cells.append(
             [

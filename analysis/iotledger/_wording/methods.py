@@ -28,6 +28,7 @@ LEVELS = {
     "message": "at message level (without individual packets)",
 }
 SOCKET_OPERATIONS = ("socket-read", "socket-write")  # of a profile; they are no cryptography
+REMAINDER = "tls-"  # begins the rows of a profile that are the remainder of a TLS handshake
 COMMIT_DIGITS = 12  # enough to be unique in any repository
 
 
@@ -42,6 +43,7 @@ def of(tables: Tables, facts: Mapping[str, Any], folder: Path | None = None) -> 
         _tell_program(facts, repetition),
         _tell_fidelity(tables),
         _tell_cryptography(tables, facts),
+        *_describe_remainders(tables),
         *_describe_computations(tables),
         _tell_runs(tables, facts),
         _tell_stages(tables, facts) if tables.is_staged else _tell_intervals(tables),
@@ -103,6 +105,28 @@ def _tell_cryptography(tables: Tables, facts: Mapping[str, Any]) -> str:
         return ""
     done = "executed" if execution == "real" else "not executed"
     return f"Cryptographic operations were {done}, and took the times of the host profiles."
+
+
+def _describe_remainders(tables: Tables) -> Iterator[str]:
+    """Say whether TLS handshakes took the time that a library needs beyond their operations."""
+    profiles: dict[str, set[str]] = {}
+    if "charges" in tables:
+        for rows in tables.pieces("charges", ["profile", "operation", "origin"]):
+            parts = rows[rows["operation"].str.startswith(REMAINDER)]
+            for profile, origin in zip(parts["profile"], parts.get("origin", ())):
+                profiles.setdefault(origin, set()).add(profile)
+    missing = profiles.pop("missing", set())
+    if profiles:
+        origins = [
+            f"{origin} for {listed(sorted(profiles[origin]))}" for origin in sorted(profiles)
+        ]
+        yield (
+            "TLS handshakes also took the time that their library needs beyond their operations, "
+            f"which was {listed(origins)}."
+        )
+    if missing:
+        names = listed(sorted(missing))
+        yield f"On {names}, TLS handshakes took only the time of their operations."
 
 
 def _list_operations(tables: Tables, table: str) -> set[str]:

@@ -96,8 +96,9 @@ CalibrationFile::CalibrationFile(const std::string& name, double tolerance)
 }
 
 void
-CalibrationFile::BeginOperation(std::string_view name)
+CalibrationFile::BeginOperation(std::string_view name, const std::string& library)
 {
+    m_library = library;
     m_text << "  " << name << ":\n";
 }
 
@@ -169,12 +170,6 @@ CalibrationFile::ToString() const
     return m_text.str();
 }
 
-void
-CalibrationFile::AddLibrary(const std::string& library)
-{
-    m_text << "    source: " << std::quoted("calibrate, " + library) << "\n";
-}
-
 std::string
 CalibrationFile::Extend(const std::string& profile) const
 {
@@ -242,6 +237,10 @@ CalibrationFile::WriteSpread(const std::string& indent,
                << drift * 100 << " %";
     }
     m_text << "\n";
+    if (!m_library.empty())
+    {
+        m_text << indent << "library: " << std::quoted(m_library) << "\n";
+    }
 }
 
 void

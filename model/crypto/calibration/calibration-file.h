@@ -30,7 +30,8 @@ class CalibrationFile
     /// @param name of the profile @param tolerance drift above which a row says so
     CalibrationFile(const std::string& name, double tolerance);
 
-    void BeginOperation(std::string_view name);
+    /// @param library of the operation, where it may not be that of the profile; otherwise empty
+    void BeginOperation(std::string_view name, const std::string& library);
 
     /// Adds what the operation just begun costs, or costs at one key size.
     void AddCost(const CalibrationSamples& samples);
@@ -44,9 +45,6 @@ class CalibrationFile
     /// Adds what it costs by bytes: @p samples for each size in @p bytes.
     void AddLine(const std::vector<uint64_t>& bytes,
                  const std::vector<CalibrationSamples>& samples);
-
-    /// Names the library of the operation just begun, where it may not be that of the profile.
-    void AddLibrary(const std::string& library);
 
     std::string ToString() const;
 
@@ -64,6 +62,7 @@ class CalibrationFile
 
     std::ostringstream m_text;
     double m_tolerance;
+    std::string m_library; //!< of the operation just begun
 };
 
 /// Calls Calibrate.

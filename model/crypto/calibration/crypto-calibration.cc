@@ -8,11 +8,13 @@
 
 #include "calibration-file.h"
 #include "calibration-workload.h"
+#include "handshake-workload.h"
 #include "post-quantum-workload.h"
 
 #include "ns3/crypto-profile.h"
 #include "ns3/input-file.h"
 #include "ns3/openssl-library.h"
+#include "ns3/profile-file.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -50,10 +52,12 @@ class CalibrationRun
           m_file(options.name, options.tolerance)
     {
         std::optional<CryptoProfile> known;
+        ScenarioValue written; // the operations in its file
         if (!options.extend.empty())
         {
             const auto path = std::filesystem::absolute(options.extend).string();
             known = CryptoProfile::Load(path);
+            written = ProfileFile(HOST_PROFILES, path).GetCheckedRoot().Get("operations").value;
             m_extended = ReadInputFile(path, LARGEST_TEXT_FILE);
             if (m_file.Extend(m_extended).empty())
             {
@@ -62,9 +66,12 @@ class CalibrationRun
                                             "layout that calibrate writes");
             }
         }
-        const auto isMissing = [&known](const CryptoOperationEntry& entry) {
-            return !IsPostQuantum(entry.operation) && !IsTlsRemainder(entry.operation) &&
-                   !(known && known->Has(entry.operation));
+        const auto isMissing = [&](const CryptoOperationEntry& entry) {
+            if (known && IsTlsRemainder(entry.operation)) // only OpenSSL's has an estimate
+            {
+                return known->Has(entry.operation) && !written.Find(std::string(entry.name));
+            }
+            return !IsPostQuantum(entry.operation) && !(known && known->Has(entry.operation));
         };
         // If nothing else is missing, an OpenSSL without ML-KEM is refused here.
         if (!options.openssl.empty() || PostQuantumWorkload::IsInOwnOpenssl() ||
@@ -153,6 +160,10 @@ class CalibrationRun
         {
             return TimeOperation(m_postQuantum->Prepare(operation));
         }
+        if (IsTlsRemainder(operation))
+        {
+            return m_handshakes.Prepare(operation);
+        }
         const bool isWrite = operation == CryptoOperation::SOCKET_WRITE;
         if (isWrite || operation == CryptoOperation::SOCKET_READ)
         {
@@ -211,7 +222,9 @@ class CalibrationRun
                 samples.push_back(row.series.GetSamples());
             }
         }
-        m_file.BeginOperation(entry.name);
+        const bool isPostQuantum = m_postQuantum && IsPostQuantum(entry.operation);
+        const std::string ownLibrary = m_extended.empty() ? "" : OpenSSL_version(OPENSSL_VERSION);
+        m_file.BeginOperation(entry.name, isPostQuantum ? m_postQuantum->GetVersion() : ownLibrary);
         if (entry.kind == CostKind::BY_KEY_SIZE)
         {
             WriteKeySizes(GetSizes(entry), samples);
@@ -223,10 +236,6 @@ class CalibrationRun
         else
         {
             m_file.AddCost(samples.front());
-        }
-        if (m_postQuantum && IsPostQuantum(entry.operation))
-        {
-            m_file.AddLibrary(m_postQuantum->GetVersion());
         }
     }
 
@@ -260,6 +269,7 @@ class CalibrationRun
     CalibrationFile m_file;
     std::string m_extended; //!< the text of the profile that is extended; empty: none is
     std::optional<PostQuantumWorkload> m_postQuantum;
+    HandshakeWorkload m_handshakes;
     std::vector<CryptoOperationEntry> m_operations; //!< that are measured
     std::vector<Row> m_rows;
     CryptoProfile m_reference{CryptoProfile::Load("x86-server")};

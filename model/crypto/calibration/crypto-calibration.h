@@ -31,6 +31,7 @@ namespace iotledger
  * Operations of a few microseconds are timed in batches. Socket rows are send() and
  * recv() on a TCP connection of the loopback interface, whose sender also does the work of the
  * receiving interface. ML-KEM and ML-DSA are measured if there is an OpenSSL that has them.
+ * Whole TLS handshakes in memory give the remainder that TlsCosts charges.
  *
  * It belongs outside of simulations: nothing else in the models reads a clock.
  */

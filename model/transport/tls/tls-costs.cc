@@ -46,6 +46,15 @@ GetKeyBlock(TlsCipherSuite suite)
     return suite == TlsCipherSuite::AES_128_GCM_SHA256 ? 4 : 6; // 40 B, 72 B
 }
 
+/// @return whether x509-verify can include ecdsa-p256-verify. A user may give a shorter time.
+bool
+IncludesVerification(const CryptoProfile& profile)
+{
+    return profile.GetOrigin(CryptoOperation::X509_VERIFY, 0) != CostOrigin::GIVEN ||
+           profile.GetCost(CryptoOperation::X509_VERIFY, 0, 0.5) >=
+               profile.GetCost(CryptoOperation::ECDSA_P256_VERIFY, 0, 0.5);
+}
+
 } // namespace
 
 TypeId
@@ -255,12 +264,16 @@ TlsCosts::AddCertificates(const SharedBytes& body)
         const int count = i == 0 && m_looksUpRevocation ? 2 : 1;
         Charge(CryptoOperation::X509_VERIFY, 0, count, quantile);
         const auto issuer = FindIssuerKey((*chain)[i]);
-        if (issuer && issuer->isRsa && profile.HasRsa(issuer->bits))
+        if (!issuer || (!issuer->isRsa && !issuer->mlDsa) || !IncludesVerification(profile))
+        {
+            continue;
+        }
+        if (issuer->isRsa && profile.HasRsa(issuer->bits))
         {
             Charge(CryptoOperation::RSA_OAEP_ENCRYPT, issuer->bits, count, quantile);
             Charge(CryptoOperation::ECDSA_P256_VERIFY, 0, -count, quantile);
         }
-        else if (issuer && issuer->mlDsa && profile.Has(issuer->mlDsa->verify))
+        else if (issuer->mlDsa && profile.Has(issuer->mlDsa->verify))
         {
             Charge(issuer->mlDsa->verify, 0, count, quantile);
             Charge(CryptoOperation::ECDSA_P256_VERIFY, 0, -count, quantile);
@@ -348,8 +361,9 @@ TlsCosts::AddSigned(const TlsMessage& message, bool isSent)
 void
 TlsCosts::AddRemainder(CryptoOperation part)
 {
-    const auto& profile = m_crypto->GetProfile();
-    m_cost += profile.GetTlsRemainder(part, profile.Has(part) ? m_crypto->DrawQuantile() : 0);
+    // The remainder is a difference of measured times, so its spread is mostly their noise.
+    constexpr double MEDIAN = 0.5;
+    m_cost += m_crypto->GetProfile().GetTlsRemainder(part, MEDIAN);
 }
 
 void

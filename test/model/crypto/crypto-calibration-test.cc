@@ -74,6 +74,13 @@ TEST(CryptoCalibration, MeasuresAProfileThatMakesSense)
         EXPECT_GT(cost(operation, 65'536), cost(operation, 64));
         EXPECT_GT(cost(operation, 64), Time(0));
     }
+    for (const auto& entry : CRYPTO_OPERATIONS)
+    {
+        if (IsTlsRemainder(entry.operation))
+        {
+            EXPECT_EQ(profile.GetOrigin(entry.operation, 0), CostOrigin::MEASURED) << entry.name;
+        }
+    }
     EXPECT_FALSE(told.empty());
 }
 

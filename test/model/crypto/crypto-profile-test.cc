@@ -94,6 +94,53 @@ GetRefusal(const std::string& before, const std::string& after)
     return "accepted";
 }
 
+TEST(CryptoProfile, OnlyOpensslGetsAnEstimateOfTheRemainder)
+{
+    auto text = MakeProfileText();
+    const auto other = CryptoProfile::Load(WriteProfile(text));
+    text.replace(text.find("library: none"), 13, "library: OpenSSL 3.0.2");
+    const auto openssl = CryptoProfile::Load(WriteProfile(text));
+
+    EXPECT_EQ(other.GetTlsRemainder(Operation::TLS_SERVER_FULL, 0.5), Time(0));
+    EXPECT_EQ(openssl.GetOrigin(Operation::TLS_SERVER_FULL, 0), CostOrigin::ESTIMATED);
+    // A real server's handshake takes about two more key generations and derivations.
+    const double remainder = openssl.GetTlsRemainder(Operation::TLS_SERVER_FULL, 0.5).GetSeconds();
+    EXPECT_NEAR(remainder, 2 * 200e-6, 0.3 * 2 * 200e-6);
+}
+
+TEST(CryptoProfile, GivenTimesReplaceOperationsButNotTheRemainder)
+{
+    const auto server = CryptoProfile::Load("x86-server");
+    const std::map<std::string, Time> times{{"x25519-derive", Seconds(1)},
+                                            {"sha-256", Seconds(2)},
+                                            {"sha-256(1KB)", Seconds(3)},
+                                            {"ecdsa-p256-verify", Seconds(4)},
+                                            {"puf", Seconds(5)}};
+
+    const auto board = server.WithGivenCosts(times).WithGivenCosts(times);
+
+    EXPECT_EQ(board.GetCost(Operation::X25519_DERIVE, 0, 0.9), Seconds(1));
+    EXPECT_EQ(board.GetCost(Operation::SHA_256, 96, 0.9), Seconds(2));
+    EXPECT_EQ(board.GetCost(Operation::SHA_256, 1024, 0.9), Seconds(3));
+    EXPECT_EQ(board.GetCost(Operation::X509_VERIFY, 0, 0.5),
+              server.GetCost(Operation::X509_VERIFY, 0, 0.5) -
+                  server.GetCost(Operation::ECDSA_P256_VERIFY, 0, 0.5) + Seconds(4));
+    EXPECT_EQ(board.GetTlsRemainder(Operation::TLS_CLIENT_FULL, 0.5),
+              server.GetTlsRemainder(Operation::TLS_CLIENT_FULL, 0.5));
+}
+
+TEST(CryptoProfile, ARowNamesItsLibrary)
+{
+    const auto board = CryptoProfile::Load("nrf9160");
+    const auto extended = CryptoProfile::Load("esp32-libsodium");
+
+    EXPECT_EQ(board.GetLibrary(Operation::X25519_DERIVE), "Mbed TLS 2.28.7");
+    EXPECT_EQ(board.GetLibrary(Operation::ED25519_SIGN), "libsodium");
+    EXPECT_EQ(extended.GetLibrary(Operation::X25519_DERIVE), "libsodium");
+    EXPECT_EQ(extended.GetLibrary(Operation::RSA_KEYGEN), "Mbed TLS 2.28.7");
+    EXPECT_EQ(extended.GetLibrary(Operation::SHA_256), CryptoProfile::Load("esp32").GetLibrary());
+}
+
 TEST(CryptoProfile, TrueAndFalseMayBeginWithCapitals)
 {
     for (const std::string written : {"True", "TRUE", "False", "FALSE"})
@@ -186,7 +233,7 @@ TEST(CryptoProfile, UnknownNameIsRefusedWithTheShippedOnes)
     catch (const std::invalid_argument& error)
     {
         EXPECT_STREQ(error.what(),
-                     "crypto profile: expected one of epyc-go-1.19, esp32, nrf9160, "
+                     "crypto profile: expected one of epyc-go-1.19, esp32, esp32-libsodium, nrf9160, "
                      "paper-mqtt-testbed, raspberry-pi-4, x86-server, or a .yaml file, got "
                      "'x86-sever'");
     }

@@ -557,11 +557,15 @@ TEST_P(TlsChannelCosts, HoldTheAsymmetricOperationsOfTheProfile)
                               : cost(CryptoOperation::ECDSA_P256_VERIFY);
     const Time chain = 2 * (cost(CryptoOperation::X509_VERIFY) -
                             cost(CryptoOperation::ECDSA_P256_VERIFY) + verify);
-    Time server = share + sign;
-    Time client = share + chain + verify;
+    const auto remainder = [&profile](CryptoOperation part) {
+        return profile.GetTlsRemainder(part, 0.5);
+    };
+    Time server = share + sign + remainder(CryptoOperation::TLS_SERVER_FULL);
+    Time client = share + chain + verify + remainder(CryptoOperation::TLS_CLIENT_FULL);
     if (mutual)
     {
-        server += chain + verify;
+        const int tickets = std::get<0>(GetParam()) == "1.3" ? 2 : 1;
+        server += chain + verify + tickets * remainder(CryptoOperation::TLS_TICKET_CERTIFICATE);
         client += sign;
     }
 
