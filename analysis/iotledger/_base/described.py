@@ -1415,7 +1415,8 @@ TABLES: dict[str, dict[str, Any]] = {
     "charges": {
         "row": (
             "One row for each operation of a host profile whose cost the run charged to nodes of a role at least "
-            "once."),
+            "once. The operations that begin with tls- are the remainder of a TLS handshake, and are listed even "
+            "if the profile lacks them."),
         "join": "distinct",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1430,6 +1431,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "If the cost is unknown for the profile's machine, where the charged time comes from, such as: "
                 "taken from raspberry-pi-4. Otherwise empty."),
+            "origin": (
+                "text", "",
+                "Where the cost comes from: measured, published or estimated. It is missing if the profile lacks "
+                "this remainder, so that no time was charged."),
         },
     },
     "checks": {
