@@ -55,6 +55,7 @@ class AuthenticationResults : public ProgramResults::System
         {
             scheme.recorder = &m_recorders.emplace_back(scheme.settings, nullptr);
             scheme.wiring.SetObserver(*scheme.recorder);
+            m_wirings.push_back(scheme.wiring);
             auto& warnings = m_results.warnings;
             warnings.insert(warnings.end(), scheme.warnings.begin(), scheme.warnings.end());
         }
@@ -92,6 +93,14 @@ class AuthenticationResults : public ProgramResults::System
             recorder.AddRows(m_table, m_results.run);
             recorder.AddEvents(m_results.events);
         }
+        for (const auto& wiring : m_wirings)
+        {
+            for (const auto& warning : wiring.ReviewFragments("MaxDatagramSize"))
+            {
+                m_results.warnings.push_back("AuthenticationHelper: " + warning.ToString());
+                std::cerr << "warning: " << m_results.warnings.back() << "\n";
+            }
+        }
         return 0;
     }
 
@@ -103,6 +112,7 @@ class AuthenticationResults : public ProgramResults::System
   private:
     ProgramResults& m_results;
     std::deque<AuthenticationRecorder> m_recorders;
+    std::vector<PartyWiring> m_wirings;
     CsvTable m_table{MakeCsvTable(AuthenticationRow::Describe())};
 };
 
@@ -154,6 +164,8 @@ ReviewPartyCosts(const AuthenticationScheme& scheme,
     std::set<std::string> names;
     std::vector<std::string> computed;
     GivenCosts unused = given;
+    unused.erase(SocketCosts::READ);
+    unused.erase(SocketCosts::WRITE);
     for (const auto& step : scheme.GetSteps())
     {
         for (const auto& [operation, count] : step.compute)
@@ -231,10 +243,14 @@ AuthenticationHelper::Install(const std::map<std::string, NodeContainer>& partie
     {
         installations.push_back(PrepareParty(party, parties.at(party), nodes.emplace_back()));
     }
-    const auto layout = std::make_shared<const SchemeLayout>(m_scheme, std::move(nodes));
+    const auto layout = std::make_shared<const SchemeLayout>(m_scheme,
+                                                             std::move(nodes),
+                                                             0,
+                                                             PartyWiring::GetLargestPart(*options));
+    const uint32_t mtu = installations[0][0]->environment.node->GetObject<Ipv4>()->GetMtu(1);
     const auto scheme = std::make_shared<InstalledScheme>(
         InstalledScheme{{m_name, layout, options->timeout, options->transport == "udp", true},
-                        {layout, *options, MakeTransport()}});
+                        {layout, *options, MakeTransport(), nullptr, mtu}});
     for (const auto& [party, given] : m_costs)
     {
         for (const auto& warning : ReviewPartyCosts(m_scheme, party, given))

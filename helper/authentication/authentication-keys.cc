@@ -117,6 +117,12 @@ DescribeAuthentication()
             .OnlyWith({udp}).RelievedBy(Relief::HALVING).Needs(ownScheme).AsTimer(),
         Attribute("authentication.udp.retransmissions", options, "Retransmissions")
             .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
+        Attribute("authentication.udp.retransmissionJitter", options, "RetransmissionJitter")
+            .OnlyWith({udp}).Needs(ownScheme).AsTimer(),
+        Attribute("authentication.udp.receiveBuffer", options, "ReceiveBuffer").InBytes().Optional()
+            .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
+        Attribute("authentication.udp.maxDatagramSize", options, "MaxDatagramSize").InBytes()
+            .Optional().OnlyWith({udp}).Needs(ownScheme).AsLimit(),
         Own("authentication.tls.server", Form::TEXT, "",
             "The party that is the server in the scheme tls. Default: the last party that the first "
             "of the other schemes in alphabetical order reaches.").Optional().OnlyWith({tls}),

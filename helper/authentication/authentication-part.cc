@@ -21,6 +21,7 @@
 #include "ns3/process.h"
 #include "ns3/program-loop.h"
 #include "ns3/progress-watchdog.h"
+#include "ns3/run-statistics.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/string.h"
@@ -144,6 +145,16 @@ class AuthenticationPart : public SimulationPart
         table.Write(folder + "/authentications.csv");
     }
 
+    void Describe(RunStatistics& statistics) const override
+    {
+        if (m_wiring)
+        {
+            const auto warnings = m_wiring->ReviewFragments("authentication.udp.maxDatagramSize");
+            auto& all = statistics.diagnostics;
+            all.insert(all.end(), warnings.begin(), warnings.end());
+        }
+    }
+
     void Dispose() override
     {
         m_watchdog.Stop();
@@ -213,7 +224,10 @@ class AuthenticationPart : public SimulationPart
         }
         const auto& parties = m_scheme.GetParties();
         const auto device = std::find(parties.begin(), parties.end(), m_settings.device);
-        return std::make_shared<SchemeLayout>(m_scheme, std::move(nodes), device - parties.begin());
+        return std::make_shared<SchemeLayout>(m_scheme,
+                                              std::move(nodes),
+                                              device - parties.begin(),
+                                              PartyWiring::GetLargestPart(*m_options));
     }
 
     /// @return how many random streams it took.
@@ -258,7 +272,8 @@ class AuthenticationPart : public SimulationPart
     void InstallScheme(int64_t stream)
     {
         const auto mtu = static_cast<uint32_t>(m_network.scenario.GetSize("network.mtu"));
-        const PartyWiring wiring(m_layout, *m_options, m_network.transport, m_network.flows, mtu);
+        const PartyWiring& wiring =
+            m_wiring.emplace(m_layout, *m_options, m_network.transport, m_network.flows, mtu);
         wiring.SetObserver(*m_recorder);
         Ptr<UniformRandomVariable> random; // of the party
         std::map<std::string, std::shared_ptr<const StepCosts>> costsByHost;
@@ -287,6 +302,36 @@ class AuthenticationPart : public SimulationPart
                                   {machine.host, executor, costs, random},
                                   m_mqtt ? MakeMqttCarrier(environment, local, *random) : nullptr);
         }
+        if (m_options->transport == "udp")
+        {
+            WatchReceiveBuffers();
+        }
+    }
+
+    void WatchReceiveBuffers() const
+    {
+        for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
+        {
+            const auto& nodes = m_layout->GetNodes(party);
+            std::vector<WaitRecorder::Member> members;
+            for (const auto& node : nodes)
+            {
+                members.push_back({&node.name, members.size()});
+            }
+            m_network.load.GetWaits().WatchGroup("receive-buffer",
+                                                 m_scheme.GetParties()[party],
+                                                 "authentication.udp.receiveBuffer",
+                                                 std::move(members),
+                                                 [this, &nodes](std::size_t place) {
+                                                     return m_wiring->GetBufferTotals(nodes[place]);
+                                                 });
+        }
+    }
+
+    SocketCosts MakeSocketCosts(const Environment& environment) const
+    {
+        const HostPlacement& host = *m_network.description->Get(environment.name).host;
+        return {environment.machine.profile, host.operations};
     }
 
     std::unique_ptr<SchemeCarrier> MakeMqttCarrier(const Environment& environment,
@@ -298,6 +343,13 @@ class AuthenticationPart : public SimulationPart
         if (qos > 0)
         {
             client->KeepSession();
+        }
+        const auto& given = m_network.description->Get(local.name).host->operations;
+        if (given.count(SocketCosts::READ) > 0 || given.count(SocketCosts::WRITE) > 0)
+        {
+            const SocketCosts sockets = MakeSocketCosts(environment);
+            client->SetCosts([sockets](uint64_t bytes) { return sockets.GetRead(bytes); },
+                             [sockets](uint64_t bytes) { return sockets.GetWrite(bytes); });
         }
         // As with the default of traffic.startSpread.
         client->SetStartTime(Seconds(random.GetValue()));
@@ -338,7 +390,8 @@ class AuthenticationPart : public SimulationPart
                 MakeExecutor(environment),
                 m_tls->Wrap(subject, service, m_network.transport, crypto, nullptr),
                 m_network.transport,
-                server.address};
+                server.address,
+                MakeSocketCosts(environment)};
             program = std::make_unique<TlsParty>(settings, local, equipment);
         }
         m_tls->Certify();
@@ -457,9 +510,10 @@ class AuthenticationPart : public SimulationPart
     std::map<std::string, std::vector<Environment>> m_environments; //!< by party
     std::shared_ptr<const SchemeLayout> m_layout;
     std::optional<AuthenticationRecorder> m_recorder;
-    Ptr<TlsProvisioning> m_tls;       //!< null: the scheme is another
-    std::vector<Member> m_members;    //!< in the order of the parties
-    std::vector<Arrivals> m_arrivals; //!< by device
+    std::optional<PartyWiring> m_wiring; //!< nothing: the scheme is TLS
+    Ptr<TlsProvisioning> m_tls;          //!< null: the scheme is another
+    std::vector<Member> m_members;       //!< in the order of the parties
+    std::vector<Arrivals> m_arrivals;    //!< by device
     Ptr<UniformRandomVariable> m_spread{CreateObject<UniformRandomVariable>()};
     ProgressWatchdog m_watchdog;
     Phase m_phase{Phase::CONNECTING};

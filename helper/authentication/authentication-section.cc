@@ -6,6 +6,7 @@
 
 #include "authentication-section.h"
 
+#include "ns3/authentication-options.h"
 #include "ns3/diagnostic-code.h"
 #include "ns3/error-recovery.h"
 #include "ns3/key-needs.h"
@@ -17,6 +18,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/section.h"
+#include "ns3/socket-costs.h"
 #include "ns3/udp-carrier.h"
 
 #include <set>
@@ -221,9 +223,11 @@ CheckTransport(const ScenarioPoint& point)
         point.Refuse(AUTHENTICATION + "connection",
                      "open with transport: mqtt, whose clients stay connected");
     }
+    const bool isOneDatagram =
+        transport == "udp" && !point.Find(AUTHENTICATION + "udp.maxDatagramSize");
     for (const auto& [name, scheme] : point.Get<AuthenticationSettings>().schemes)
     {
-        for (std::size_t step = 0; transport == "udp" && step < scheme.GetSteps().size(); ++step)
+        for (std::size_t step = 0; isOneDatagram && step < scheme.GetSteps().size(); ++step)
         {
             if (scheme.GetSteps()[step].GetBytes() > UdpCarrier::MOST_BYTES)
             {
@@ -231,7 +235,8 @@ CheckTransport(const ScenarioPoint& point)
                     point.Find(AUTHENTICATION + "schemes")->Find(name)->items[step];
                 RefuseValue(*written.Find("size"),
                             NameStep(name, step, "size"),
-                            "at most 65507B with transport: udp");
+                            "at most 65507B with transport: udp, unless "
+                            "authentication.udp.maxDatagramSize splits it");
             }
         }
     }
@@ -298,6 +303,7 @@ DescribePartyUse(const ScenarioPoint& point, ScenarioUse& use)
     for (const auto& party : chosen.GetParties())
     {
         use.roles[party].idle.reset();
+        use.roles[party].operations.insert({SocketCosts::READ, SocketCosts::WRITE});
         use.roles[party].connections = settings.chosen == AuthenticationSettings::TLS
                                            ? Connections::TLS
                                        : settings.UsesBroker(point) ? Connections::TRANSPORT
@@ -419,6 +425,16 @@ class AuthenticationSection : public Section
                 std::for_each(steps.begin(), steps.end(), CanonicalizeStep);
             }
             printed.PutPath(key, std::move(schemes));
+        }
+    }
+
+    void AddImpliedValues(const ScenarioPoint& point, ScenarioValue& values) const override
+    {
+        const std::string key = AUTHENTICATION + "udp.receiveBuffer";
+        if (point.GetText(AUTHENTICATION + "transport") == "udp" && !values.FindPath(key))
+        {
+            const uint32_t bytes = CreateObject<AuthenticationOptions>()->receiveBuffer;
+            values.PutPath(key, ScenarioValue::MakeScalar(quantity::FormatSize(bytes)));
         }
     }
 

@@ -6,12 +6,62 @@
 
 #include "party-wiring.h"
 
+#include "ns3/diagnostic-code.h"
+#include "ns3/omission-list.h"
+
+#include <set>
 #include <utility>
 
 namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// @return the steps whose message is the first between the device and another party.
+AuthenticationScheme::Steps
+FindConnectingSteps(const SchemeLayout& layout)
+{
+    AuthenticationScheme::Steps steps = 0;
+    std::set<std::size_t> connected; // parties
+    const auto& turns = layout.GetScheme().GetTurns();
+    for (std::size_t step = 0; step < turns.size(); ++step)
+    {
+        const auto& turn = turns[step];
+        const bool isFromDevice = turn.party == layout.GetDevice();
+        const bool hasDevice = isFromDevice || turn.to == layout.GetDevice();
+        if (turn.to != AuthenticationScheme::NONE && hasDevice &&
+            connected.insert(isFromDevice ? turn.to : turn.party).second)
+        {
+            steps |= AuthenticationScheme::Steps{1} << step;
+        }
+    }
+    return steps;
+}
+
+bool
+HasFragments(const SchemeLayout& layout, uint32_t mtu)
+{
+    for (std::size_t step = 0; step < layout.GetScheme().GetSteps().size(); ++step)
+    {
+        const auto& parts = layout.GetParts(step);
+        if (!parts.empty() && UdpCarrier::Fragment(parts.front(), mtu).packets > 1)
+        {
+            return true;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+uint64_t
+PartyWiring::GetLargestPart(const AuthenticationOptions& options)
+{
+    return options.transport == "udp" ? options.maxDatagramSize : AuthenticationScheme::MOST_BYTES;
+}
 
 PartyWiring::PartyWiring(std::shared_ptr<const SchemeLayout> layout,
                          const AuthenticationOptions& options,
@@ -22,16 +72,26 @@ PartyWiring::PartyWiring(std::shared_ptr<const SchemeLayout> layout,
           SchemeParty::Settings{layout,
                                 options.timeout,
                                 options.retransmissionTimeout,
-                                options.retransmissions}))
+                                options.retransmissions,
+                                options.retransmissionJitter,
+                                options.transport != "mqtt"}))
 {
     if (options.transport == "udp")
     {
-        m_udp = std::make_shared<UdpCarrier::Network>(UdpCarrier::Network{std::move(flows), mtu});
+        // A run can end while a needless retransmission arrives. A loss that matters is older.
+        const IncompleteDatagrams incomplete(options.retransmissionTimeout / 2);
+        m_udp =
+            std::make_shared<UdpCarrier::Network>(UdpCarrier::Network{std::move(flows),
+                                                                      mtu,
+                                                                      options.receiveBuffer,
+                                                                      HasFragments(*layout, mtu),
+                                                                      incomplete});
     }
     if (options.transport == "tcp")
     {
         m_tcp = std::make_shared<TcpCarrier::Settings>(
             TcpCarrier::Settings{layout, std::move(tcp), options.connection == "new"});
+        m_settings->connecting = m_tcp->hasNewConnections ? FindConnectingSteps(*layout) : 0;
         for (const auto& [sender, receiver] : layout->ListPairs())
         {
             m_peers.emplace(sender->id, receiver);
@@ -69,6 +129,39 @@ PartyWiring::Make(std::size_t party,
                                          party,
                                          std::move(equipment),
                                          std::move(carrier));
+}
+
+QueueTotals
+PartyWiring::GetBufferTotals(const PartyNode& node) const
+{
+    return m_udp->carriers.at(node.id)->GetBuffer().GetTotals();
+}
+
+std::vector<Diagnostic>
+PartyWiring::ReviewFragments(const std::string& key) const
+{
+    if (!m_udp || m_udp->incomplete.IsEmpty())
+    {
+        return {};
+    }
+    const uint64_t headers = UdpCarrier::Fragment(0, m_udp->mtu).total;
+    std::vector<Diagnostic> warnings{Diagnostic::Because(
+        DiagnosticCode::LOST_FRAGMENTS,
+        {},
+        key,
+        "the run lost datagrams that IP had fragmented, and one lost fragment loses all others",
+        "to keep the parts that arrive, as DTLS does, set it to " +
+            std::to_string(m_udp->mtu - headers) + "B or less")};
+    if (m_udp->incomplete.ExceedLinuxMemory())
+    {
+        warnings.push_back(OmissionList::MakeWarning(
+            {},
+            key,
+            "Linux's limit on the memory for incomplete datagrams, which it keeps for 30 s in "
+            "4 MiB (ipfrag_high_thresh). The fragments of this run would fill it. A real receiver "
+            "then drops further fragments, so more authentications fail"));
+    }
+    return warnings;
 }
 
 } // namespace iotledger

@@ -10,12 +10,15 @@
 #include "ns3/authentication-options.h"
 #include "ns3/flow-network.h"
 #include "ns3/message-channel.h"
+#include "ns3/scenario-error.h"
 #include "ns3/scheme-party.h"
 #include "ns3/tcp-carrier.h"
 #include "ns3/udp-carrier.h"
 
 #include <map>
 #include <memory>
+#include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -27,12 +30,15 @@ namespace iotledger
 class PartyWiring
 {
   public:
-    /// @param flows null: packets travel @param mtu of the flows [B]
+    /// @return [B] the largest part of a message, for the SchemeLayout.
+    static uint64_t GetLargestPart(const AuthenticationOptions& options);
+
+    /// @param flows null: packets travel @param mtu [B]
     PartyWiring(std::shared_ptr<const SchemeLayout> layout,
                 const AuthenticationOptions& options,
                 Ptr<Transport> tcp,
-                Ptr<FlowNetwork> flows = nullptr,
-                uint32_t mtu = 0);
+                Ptr<FlowNetwork> flows,
+                uint32_t mtu);
 
     void SetObserver(AuthenticationObserver& observer) const; //!< of all its programs
 
@@ -43,6 +49,13 @@ class PartyWiring
                                       const Ptr<Node>& node,
                                       SchemeParty::Equipment equipment,
                                       std::unique_ptr<SchemeCarrier> carrier = nullptr) const;
+
+    /// @return of the receive buffer of a node whose program was made for UDP.
+    QueueTotals GetBufferTotals(const PartyNode& node) const;
+
+    /// @return the warnings about the IP fragments that the run has lost.
+    /// @param key what the user calls the attribute MaxDatagramSize
+    std::vector<Diagnostic> ReviewFragments(const std::string& key) const;
 
   private:
     std::shared_ptr<SchemeParty::Settings> m_settings;

@@ -160,7 +160,9 @@ class SchemeTables
     {
         if (transport == "udp")
         {
-            return UdpCarrier::Fragment(bytes, m_mtu).total;
+            uint64_t largest = UdpCarrier::MOST_BYTES;
+            m_point.Take("authentication.udp.maxDatagramSize", &ScenarioFields::GetSize, largest);
+            return UdpCarrier::CountWireBytes(bytes, largest, m_mtu);
         }
         const bool isPublished = transport == "mqtt";
         if (isPublished)

@@ -55,7 +55,33 @@ AuthenticationOptions::GetTypeId()
                           "CoAP, RFC 7252, 4.8.",
                           UintegerValue(4),
                           MakeUintegerAccessor(&Self::retransmissions),
-                          MakeUintegerChecker<uint32_t>(0, 20));
+                          MakeUintegerChecker<uint32_t>(0, 20))
+            .AddAttribute("RetransmissionJitter",
+                          "Maximum random time that is added to the first retransmission timeout "
+                          "of a message, so that devices do not all repeat at once. The time is "
+                          "drawn uniformly, and doubles with the timeout. DTLS has no jitter; CoAP "
+                          "has half of the timeout (ACK_RANDOM_FACTOR, RFC 7252, 4.2).",
+                          TimeValue(Time(0)),
+                          MakeTimeAccessor(&Self::retransmissionJitter),
+                          MakeTimeChecker(Time(0), Hours(1)))
+            .AddAttribute("ReceiveBuffer",
+                          "Memory for the datagrams that wait for a core of a node [B]. Further "
+                          "ones are dropped. A small datagram takes 832 B, and a full packet "
+                          "2304 B. This is the kernel's limit, which is twice the value that a "
+                          "program passes to SO_RCVBUF. The default is Linux's 212992 B "
+                          "(net.core.rmem_default).",
+                          UintegerValue(212'992),
+                          MakeUintegerAccessor(&Self::receiveBuffer),
+                          MakeUintegerChecker<uint32_t>(1, INT32_MAX))
+            .AddAttribute("MaxDatagramSize",
+                          "Largest payload of a datagram [B]. A longer message is split into "
+                          "datagrams, and the receiver keeps those that have arrived, as in DTLS "
+                          "(RFC 6347, 4.2.3). Up to the MTU less 28 B, no datagram is fragmented. "
+                          "By default, a message is one datagram, which is lost with any of its IP "
+                          "fragments.",
+                          UintegerValue(65'507),
+                          MakeUintegerAccessor(&Self::maxDatagramSize),
+                          MakeUintegerChecker<uint32_t>(64, 65'507));
     return tid;
 }
 

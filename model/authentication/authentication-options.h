@@ -30,6 +30,9 @@ class AuthenticationOptions : public Object
     Time timeout;
     Time retransmissionTimeout;
     uint32_t retransmissions{0};
+    Time retransmissionJitter;
+    uint32_t receiveBuffer{0};   //!< [B]
+    uint32_t maxDatagramSize{0}; //!< [B]
 };
 
 } // namespace iotledger

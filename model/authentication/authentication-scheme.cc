@@ -128,6 +128,14 @@ AuthenticationScheme::AuthenticationScheme(std::vector<AuthenticationStep> steps
     {
         LinkTurns(party);
     }
+    std::vector<Steps> received(m_parties.size()); // by party, before the turn
+    for (std::size_t number = 0; number < m_turns.size(); ++number)
+    {
+        Turn& turn = m_turns[number];
+        turn.repeated = FindRepeated(number, received[turn.party]);
+        received[turn.party] |= turn.awaited;
+        turn.causes = AddCauses(received[turn.party]);
+    }
 }
 
 std::size_t
@@ -143,11 +151,6 @@ AuthenticationScheme::AddParty(const std::string& name)
 void
 AuthenticationScheme::LinkTurns(std::size_t party)
 {
-    Steps afterDevice = ~Steps{0}; // the steps after the last message to the device
-    for (std::size_t step = 0; step < m_steps.size(); ++step)
-    {
-        afterDevice = m_turns[step].to == 0 ? ~Steps{1} << step : afterDevice;
-    }
     std::size_t* link = &m_firstTurns[party];
     Steps read = 0; // the latest messages that the party has waited for
     Steps sent = 0; // since then
@@ -161,16 +164,51 @@ AuthenticationScheme::LinkTurns(std::size_t party)
         *std::exchange(link, &turn.next) = number;
         if (turn.awaited != 0)
         {
-            turn.repeated = party == 0 || (turn.awaited & afterDevice) != 0 ? sent : 0;
             read = turn.awaited;
             sent = 0;
         }
+        turn.trigger = read;
         sent |= turn.to == NONE ? 0 : Steps{1} << number;
         for (std::size_t step = 0; step < m_steps.size(); ++step)
         {
             m_turns[step].answer |= (read >> step & 1) != 0 ? sent : 0;
         }
     }
+}
+
+AuthenticationScheme::Steps
+AuthenticationScheme::AddCauses(Steps messages) const
+{
+    Steps all = messages;
+    for (std::size_t step = 0; step < m_steps.size(); ++step)
+    {
+        all |= (messages >> step & 1) != 0 ? m_turns[step].causes : 0;
+    }
+    return all;
+}
+
+AuthenticationScheme::Steps
+AuthenticationScheme::FindRepeated(std::size_t turn, Steps received) const
+{
+    // Any message on the way to the awaited ones may be lost, unless a received one followed it.
+    Steps wanted = AddCauses(m_turns[turn].awaited) & ~AddCauses(received);
+    Steps repeated = 0;
+    for (std::size_t step = m_steps.size(); step-- > 0;)
+    {
+        if ((wanted >> step & 1) == 0)
+        {
+            continue;
+        }
+        if (m_turns[step].party == m_turns[turn].party)
+        {
+            repeated |= Steps{1} << step;
+        }
+        else // its sender repeats it when one of these comes again
+        {
+            wanted |= m_turns[step].trigger;
+        }
+    }
+    return repeated;
 }
 
 const std::vector<AuthenticationStep>&

@@ -80,10 +80,9 @@ class AuthenticationScheme
         Steps awaited{0};       //!< whose messages it needs
         Steps answer{0};        //!< what the receiver of its message sends in response
 
-        /// What the party sends again while this turn waits, if messages can be lost. The device
-        /// repeats its latest messages. Another party does so only if it waits for a message that
-        /// comes after all those to the device, which no repetition by the device would bring.
-        Steps repeated{0};
+        Steps repeated{0}; //!< FindRepeated, when none of its messages has arrived
+        Steps causes{0};   //!< the messages that must have reached any party before it can begin
+        Steps trigger{0};  //!< those in whose `answer` its own message is
     };
 
     /// @return the first thing that keeps @p steps from being a scheme.
@@ -97,7 +96,15 @@ class AuthenticationScheme
     const std::vector<Turn>& GetTurns() const;          //!< first those of GetSteps
     std::size_t GetFirstTurn(std::size_t party) const;
 
+    /**
+     * @return what the party of a waiting @p turn sends again, if messages can be lost: each own
+     * message whose answer, directly or through other parties, is one that the turn still lacks.
+     * @param received the messages that have reached the party
+     */
+    Steps FindRepeated(std::size_t turn, Steps received) const;
+
   private:
+    Steps AddCauses(Steps messages) const; //!< @return them, and all that must arrive before them
     std::size_t AddParty(const std::string& name); //!< @return its place; it may be known
     void LinkTurns(std::size_t party);
 

@@ -45,6 +45,11 @@ class SchemeCarrier
     {
     }
 
+    /// A core takes the oldest message that the Listener has got, of so many bytes.
+    virtual void NoteRead(uint64_t /* bytes */)
+    {
+    }
+
     /// @return whether the parties have to retransmit.
     virtual bool LosesMessages() const
     {

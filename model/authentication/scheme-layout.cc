@@ -15,9 +15,22 @@ namespace ns3
 namespace iotledger
 {
 
+std::vector<uint32_t>
+SchemeLayout::Split(uint64_t bytes, uint64_t largestPart)
+{
+    const uint64_t count = (bytes + largestPart - 1) / largestPart;
+    std::vector<uint32_t> parts;
+    for (uint64_t part = 0; part < count; ++part)
+    {
+        parts.push_back(static_cast<uint32_t>(bytes / count + (part < bytes % count ? 1 : 0)));
+    }
+    return parts;
+}
+
 SchemeLayout::SchemeLayout(AuthenticationScheme scheme,
                            std::vector<std::vector<PartyNode>> nodes,
-                           std::size_t device)
+                           std::size_t device,
+                           uint64_t largestPart)
     : m_scheme(std::move(scheme)),
       m_nodes(std::move(nodes)),
       m_device(device),
@@ -26,6 +39,10 @@ SchemeLayout::SchemeLayout(AuthenticationScheme scheme,
     for (auto& node : m_nodes[device])
     {
         node.isDevice = true;
+    }
+    for (std::size_t turn = 0; turn < m_scheme.GetTurns().size(); ++turn)
+    {
+        m_parts.push_back(Split(GetMessageSize(turn), largestPart));
     }
 }
 
@@ -100,12 +117,24 @@ SchemeLayout::ListPairs() const
     return pairs;
 }
 
+const std::vector<uint32_t>&
+SchemeLayout::GetParts(std::size_t step) const
+{
+    return m_parts[step];
+}
+
 SharedBytes
 SchemeLayout::Encode(const Header& header) const
 {
-    ByteWriter writer(sizeof(uint32_t));
+    const auto& parts = m_parts[header.step];
+    ByteWriter writer(LONGEST_HEADER);
     writer.U32(static_cast<uint32_t>(header.step) << SESSION_BITS | header.session);
-    return writer.Take().WithZeros(GetMessageSize(header.step) - sizeof(uint32_t));
+    if (parts.size() > 1)
+    {
+        writer.U16(header.part);
+    }
+    const SharedBytes head = writer.Take();
+    return head.WithZeros(parts[header.part] - head.GetSize());
 }
 
 std::optional<SchemeLayout::Header>
@@ -116,8 +145,18 @@ SchemeLayout::Decode(const SharedBytes& message) const
         return std::nullopt;
     }
     const auto word = message.GetInteger<uint32_t>(0);
-    const Header header{word >> SESSION_BITS, word & ((1U << SESSION_BITS) - 1)};
-    return message.GetSize() == GetMessageSize(header.step) ? std::optional(header) : std::nullopt;
+    Header header{word >> SESSION_BITS, word & ((1U << SESSION_BITS) - 1)};
+    if (header.step >= m_parts.size())
+    {
+        return std::nullopt;
+    }
+    const auto& parts = m_parts[header.step];
+    if (parts.size() > 1 && message.GetSize() >= LONGEST_HEADER)
+    {
+        header.part = message.GetInteger<uint16_t>(sizeof(uint32_t));
+    }
+    const bool isValid = header.part < parts.size() && message.GetSize() == parts[header.part];
+    return isValid ? std::optional(header) : std::nullopt;
 }
 
 MessageFraming::Extent

@@ -43,12 +43,16 @@ struct PartyNode
  * k * D + i, both from 0. It uses node i modulo n of a party with n nodes. If n exceeds D, the
  * device takes the nodes i, i + D and so on in turn.
  *
+ * A message above a given size travels in parts, whose sizes differ by a byte at most.
+ *
  *     message = step (5 bits), session (27 bits), zeros up to the step's size
+ *     part    = step (5 bits), session (27 bits), number (16 bits), zeros up to the part's size
  */
 class SchemeLayout : public MessageFraming
 {
   public:
     static constexpr uint32_t SESSION_BITS = 27;
+    static constexpr std::size_t LONGEST_HEADER = 6; //!< [B]
     static constexpr uint16_t PORT = 5684; //!< for UDP and TCP; IANA has it for secure CoAP
 
     /// What a message says.
@@ -56,13 +60,19 @@ class SchemeLayout : public MessageFraming
     {
         std::size_t step;
         uint32_t session;
+        uint16_t part{0}; //!< from 0
     };
+
+    /// @return [B] the sizes of the parts of a message. @param largestPart [B] at least 64
+    static std::vector<uint32_t> Split(uint64_t bytes, uint64_t largestPart);
 
     /// @param nodes of each party of the scheme, in their order; each has at least one
     /// @param device the party whose nodes each have their own authentications
+    /// @param largestPart [B] see Split
     SchemeLayout(AuthenticationScheme scheme,
                  std::vector<std::vector<PartyNode>> nodes,
-                 std::size_t device = 0);
+                 std::size_t device = 0,
+                 uint64_t largestPart = AuthenticationScheme::MOST_BYTES);
 
     std::size_t GetDevice() const;
     const PartyNode& FindDevice(uint32_t session) const;
@@ -76,6 +86,9 @@ class SchemeLayout : public MessageFraming
 
     /// @return each pair of nodes that exchange messages, once; first the one that sends first.
     std::vector<std::pair<const PartyNode*, const PartyNode*>> ListPairs() const;
+
+    /// @return [B] the sizes of the parts of a step's message; none if it has no message.
+    const std::vector<uint32_t>& GetParts(std::size_t step) const;
 
     SharedBytes Encode(const Header& header) const;
 
@@ -92,6 +105,7 @@ class SchemeLayout : public MessageFraming
     std::vector<std::vector<PartyNode>> m_nodes;
     std::size_t m_device;
     uint32_t m_devices;
+    std::vector<std::vector<uint32_t>> m_parts; //!< by turn
 };
 
 } // namespace iotledger

@@ -27,7 +27,8 @@ StepCosts::StepCosts(const AuthenticationScheme& scheme,
                      std::size_t party,
                      const std::shared_ptr<const CryptoProfile>& profile,
                      const GivenCosts& given)
-    : m_turns(scheme.GetTurns().size())
+    : m_turns(scheme.GetTurns().size()),
+      m_sockets(profile, given)
 {
     const auto& steps = scheme.GetSteps();
     for (std::size_t step = 0; step < steps.size(); ++step)
@@ -58,6 +59,12 @@ StepCosts::Draw(std::size_t turn, UniformRandomVariable& random) const
     return sum;
 }
 
+const SocketCosts&
+StepCosts::GetSockets() const
+{
+    return m_sockets;
+}
+
 SchemeParty::SchemeParty(std::shared_ptr<const Settings> settings,
                          std::size_t party,
                          Equipment equipment,
@@ -67,6 +74,53 @@ SchemeParty::SchemeParty(std::shared_ptr<const Settings> settings,
       m_equipment(std::move(equipment)),
       m_carrier(std::move(carrier))
 {
+}
+
+template <typename Done>
+void
+SchemeParty::Submit(const std::optional<Input>& input, Time cost, Done done)
+{
+    cost += input ? input->cost : Time();
+    if (cost.IsZero() && !(input && m_carrier->LosesMessages()))
+    {
+        done();
+        return;
+    }
+    // The executor begins the tasks in their order, so counting them tells when each gets a core.
+    if (m_running < m_equipment.host->GetCores())
+    {
+        ++m_running;
+        if (input)
+        {
+            m_carrier->NoteRead(input->bytes);
+        }
+    }
+    else
+    {
+        m_waiting.push_back(input ? std::optional(input->bytes) : std::nullopt);
+    }
+    m_equipment.executor->Submit(cost, [this, crashes = m_crashes, done = std::move(done)] {
+        if (crashes == m_crashes)
+        {
+            HandleCoreFreed();
+            done();
+        }
+    });
+}
+
+void
+SchemeParty::HandleCoreFreed()
+{
+    if (m_waiting.empty())
+    {
+        --m_running;
+        return;
+    }
+    if (const auto bytes = m_waiting.front())
+    {
+        m_carrier->NoteRead(*bytes);
+    }
+    m_waiting.pop_front();
 }
 
 void
@@ -84,7 +138,7 @@ SchemeParty::Authenticate(uint32_t session)
         Fail(session, AuthenticationObserver::Failure::DEVICE_DOWN);
         return;
     }
-    Advance(session, Open(session));
+    Begin(session, Open(session), std::nullopt);
 }
 
 void
@@ -104,6 +158,9 @@ SchemeParty::Crash()
     }
     m_sessions.clear();
     m_expiry.Cancel();
+    ++m_crashes;
+    m_running = 0;
+    m_waiting.clear();
     m_carrier->Stop();
     if (const auto process = DynamicCast<Process>(m_equipment.executor))
     {
@@ -127,34 +184,39 @@ SchemeParty::Restart()
 void
 SchemeParty::HandleMessage(const SharedBytes& message)
 {
-    const auto header = m_settings->layout->Decode(message);
-    if (m_isDown || !header || GetTurn(header->step).to != m_party)
+    if (m_isDown)
     {
         return;
     }
-    if (m_equipment.traces)
+    auto header = m_settings->layout->Decode(message);
+    if (header && GetTurn(header->step).to != m_party)
+    {
+        header.reset();
+    }
+    if (header && m_equipment.traces)
     {
         m_equipment.traces->NoteReceived(message);
     }
-    const auto found = m_sessions.find(header->session);
-    if (found == m_sessions.end() && m_party == 0) // it has started it, and given it up
+    Input input{message.GetSize(), GetReadCost(message.GetSize())};
+    Session* session = header ? Find(*header) : nullptr;
+    if (session && Assemble(*session, *header))
     {
-        return;
+        const Steps step = Steps{1} << header->step;
+        if ((session->received & step) != 0)
+        {
+            Answer(*header, *session, input);
+            return;
+        }
+        session->received |= step;
+        input.cost += GetConnectionCost(header->step);
+        if (CanBegin(*session))
+        {
+            session->after = header->step;
+            Begin(header->session, *session, input);
+            return;
+        }
     }
-    Session& session = found == m_sessions.end() ? Open(header->session) : found->second;
-    const Steps step = Steps{1} << header->step;
-    if ((session.received & step) != 0)
-    {
-        Send(header->session,
-             m_carrier->LosesMessages() ? GetTurn(header->step).answer & session.sent : 0);
-        return;
-    }
-    session.received |= step;
-    if (!session.isComputing && (GetTurn(session.turn).awaited & step) != 0)
-    {
-        session.after = header->step;
-        Advance(header->session, session);
-    }
+    Submit(input, Time(), [] {});
 }
 
 void
@@ -165,6 +227,16 @@ SchemeParty::HandleDisconnected(uint32_t session)
         m_carrier->EndSession(session, false);
         Fail(session, AuthenticationObserver::Failure::DISCONNECTED);
     }
+}
+
+SchemeParty::Session*
+SchemeParty::Find(const SchemeLayout::Header& header)
+{
+    if (const auto found = m_sessions.find(header.session); found != m_sessions.end())
+    {
+        return &found->second;
+    }
+    return m_party == 0 ? nullptr : &Open(header.session); // the first party has given it up
 }
 
 SchemeParty::Session&
@@ -204,36 +276,60 @@ SchemeParty::Expire()
     }
 }
 
-/// Begins the session's turn, if all its messages have come.
-void
-SchemeParty::Advance(uint32_t number, Session& session)
+/// Keeps a part. @return whether it stands for its whole message: it completes the message, or it
+/// repeats the part that did. So each repetition of the message is answered once.
+bool
+SchemeParty::Assemble(Session& session, const SchemeLayout::Header& header) const
 {
-    if ((GetTurn(session.turn).awaited & ~session.received) != 0)
+    const std::size_t parts = m_settings->layout->GetParts(header.step).size();
+    if (parts == 1)
     {
-        return;
+        return true;
     }
+    Assembly& assembly = session.assemblies[header.step];
+    if (assembly.hasPart.empty())
+    {
+        assembly = {std::vector<bool>(parts), parts};
+    }
+    if (!assembly.hasPart[header.part])
+    {
+        assembly.hasPart[header.part] = true;
+        --assembly.missing;
+        assembly.latest = header.part;
+    }
+    return assembly.missing == 0 && header.part == assembly.latest;
+}
+
+bool
+SchemeParty::CanBegin(const Session& session) const
+{
+    return session.turn != NO_TURN && !session.isComputing &&
+           (GetTurn(session.turn).awaited & ~session.received) == 0;
+}
+
+/// Begins the session's turn. @param input the last of its messages, if that has just arrived
+void
+SchemeParty::Begin(uint32_t number, Session& session, const std::optional<Input>& input)
+{
     session.retransmission.Cancel();
     if (m_settings->observer)
     {
         m_settings->observer->HandleTurnBegun(number);
     }
-    const Time cost = m_equipment.costs->Draw(session.turn, *m_equipment.random);
-    if (cost.IsZero())
+    Time cost = m_equipment.costs->Draw(session.turn, *m_equipment.random);
+    if (GetTurn(session.turn).to != AuthenticationScheme::NONE)
     {
-        EndTurn(number, session, {});
-        return;
+        cost += GetConnectionCost(session.turn) + GetWriteCost(Steps{1} << session.turn);
     }
+    const Time computed = m_equipment.host->GetCoreTime(input ? input->cost + cost : cost);
     session.isComputing = true;
-    m_equipment.executor->Submit(
-        cost,
-        [this, number, serial = session.serial, cost, asked = GetNow()] {
-            const auto found = m_sessions.find(number);
-            if (found != m_sessions.end() && found->second.serial == serial)
-            {
-                const Time computed = m_equipment.host->GetCoreTime(cost);
-                EndTurn(number, found->second, {computed, GetNow() - asked - computed});
-            }
-        });
+    Submit(input, cost, [this, number, serial = session.serial, computed, asked = GetNow()] {
+        const auto found = m_sessions.find(number);
+        if (found != m_sessions.end() && found->second.serial == serial)
+        {
+            EndTurn(number, found->second, {computed, GetNow() - asked - computed});
+        }
+    });
 }
 
 void
@@ -255,8 +351,8 @@ SchemeParty::EndTurn(uint32_t number, Session& session, const HostTimes& times)
     }
     if (session.turn != NO_TURN)
     {
-        PlanRetransmission(number, session, 0);
-        Advance(number, session);
+        CanBegin(session) ? Begin(number, session, std::nullopt)
+                          : StartRetransmissions(number, session);
         return;
     }
     if (EndsConnections())
@@ -269,15 +365,35 @@ SchemeParty::EndTurn(uint32_t number, Session& session, const HostTimes& times)
     }
 }
 
+/// Reads a repeated message, and sends its answer again.
+void
+SchemeParty::Answer(const SchemeLayout::Header& header, const Session& session, const Input& input)
+{
+    // A step that waits for a core is ahead of this read, and may have sent its message by then.
+    const bool isSending = session.isComputing && GetTurn(session.turn).to != NO_TURN;
+    const Steps sent = session.sent | (isSending ? Steps{1} << session.turn : 0);
+    const Steps answer = m_carrier->LosesMessages() ? GetTurn(header.step).answer & sent : 0;
+    Submit(input,
+           GetWriteCost(answer),
+           [this, number = header.session, serial = session.serial, answer] {
+               const auto found = m_sessions.find(number);
+               if (found != m_sessions.end() && found->second.serial == serial)
+               {
+                   Send(number, answer & found->second.sent);
+               }
+           });
+}
+
 void
 SchemeParty::Send(uint32_t number, Steps steps)
 {
     const auto& layout = *m_settings->layout;
     for (std::size_t step = 0; steps != 0; ++step, steps >>= 1)
     {
-        if ((steps & 1) != 0)
+        const std::size_t parts = (steps & 1) != 0 ? layout.GetParts(step).size() : 0;
+        for (std::size_t part = 0; part < parts; ++part)
         {
-            const SharedBytes message = layout.Encode({step, number});
+            const SharedBytes message = layout.Encode({step, number, static_cast<uint16_t>(part)});
             if (m_equipment.traces)
             {
                 m_equipment.traces->NoteSent(message);
@@ -287,12 +403,29 @@ SchemeParty::Send(uint32_t number, Steps steps)
     }
 }
 
+void
+SchemeParty::StartRetransmissions(uint32_t number, Session& session)
+{
+    if (!m_carrier->LosesMessages() || GetTurn(session.turn).repeated == 0)
+    {
+        return;
+    }
+    Time delay = m_settings->retransmissionTimeout;
+    if (!m_settings->retransmissionJitter.IsZero())
+    {
+        delay += m_settings->retransmissionJitter * m_equipment.random->GetValue();
+    }
+    PlanRetransmission(number, session, delay, 0);
+}
+
 /// @param count of the retransmissions so far
 void
-SchemeParty::PlanRetransmission(uint32_t number, Session& session, uint32_t count)
+SchemeParty::PlanRetransmission(uint32_t number,
+                                Session& session,
+                                const Time& delay,
+                                uint32_t count)
 {
-    const Steps repeated = GetTurn(session.turn).repeated;
-    if (!m_carrier->LosesMessages() || repeated == 0 || count >= m_settings->retransmissions)
+    if (count >= m_settings->retransmissions)
     {
         return;
     }
@@ -300,15 +433,53 @@ SchemeParty::PlanRetransmission(uint32_t number, Session& session, uint32_t coun
     {
         causes->NameDelay(CauseObserver::Kind::RETRANSMISSION, "UDP retransmission");
     }
-    const Time delay = m_settings->retransmissionTimeout * (int64_t{1} << count);
-    session.retransmission.Set(delay, [this, number, &session, repeated, count] {
+    session.retransmission.Set(delay, [this, number, &session, delay, count] {
+        const Steps repeated =
+            m_settings->layout->GetScheme().FindRepeated(session.turn, session.received);
+        if (repeated == 0)
+        {
+            return;
+        }
         if (m_settings->observer)
         {
             m_settings->observer->HandleRetransmission(number);
         }
-        Send(number, repeated);
-        PlanRetransmission(number, session, count + 1);
+        Submit(std::nullopt, GetWriteCost(repeated), [this, number, repeated] {
+            Send(number, repeated);
+        });
+        PlanRetransmission(number, session, 2 * delay, count + 1);
     });
+}
+
+Time
+SchemeParty::GetReadCost(uint64_t bytes) const
+{
+    return m_settings->paysForSockets ? m_equipment.costs->GetSockets().GetRead(bytes) : Time();
+}
+
+Time
+SchemeParty::GetWriteCost(Steps steps) const
+{
+    Time cost;
+    for (std::size_t step = 0; m_settings->paysForSockets && steps != 0; ++step, steps >>= 1)
+    {
+        if ((steps & 1) == 0)
+        {
+            continue;
+        }
+        for (const uint32_t bytes : m_settings->layout->GetParts(step))
+        {
+            cost += m_equipment.costs->GetSockets().GetWrite(bytes);
+        }
+    }
+    return cost;
+}
+
+Time
+SchemeParty::GetConnectionCost(std::size_t step) const
+{
+    const bool connects = (m_settings->connecting >> step & 1) != 0;
+    return connects ? m_equipment.costs->GetSockets().GetConnection() : Time();
 }
 
 void

@@ -13,9 +13,12 @@
 #include "ns3/operation-cost.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/scheme-carrier.h"
+#include "ns3/socket-costs.h"
 
 #include <list>
+#include <map>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -40,6 +43,8 @@ class StepCosts
     /// @return the CPU time of a turn on a core of speed 1. Each operation is drawn by itself.
     Time Draw(std::size_t turn, UniformRandomVariable& random) const;
 
+    const SocketCosts& GetSockets() const;
+
   private:
     struct Cost
     {
@@ -48,17 +53,22 @@ class StepCosts
     };
 
     std::vector<Cost> m_turns;
+    SocketCosts m_sockets;
 };
 
 /**
  * @brief Takes the steps of one party of an AuthenticationScheme on one node. Internal.
  *
- * Each step is a task for the node's cores, so several sessions can compute at once. A step that
- * costs nothing needs no core. The party forgets a session after the timeout, and all in a crash.
+ * Each step is a task for the node's cores, so several sessions can compute at once. The task
+ * includes the read of the message that lets the step begin, and the write of the step's own. Other
+ * reads and writes are tasks by themselves. Work that costs nothing needs no core, except that a
+ * datagram stays in its socket until one is free. The party forgets a session after the timeout,
+ * and all in a crash.
  *
- * Over a carrier that loses messages, a party repeats what AuthenticationScheme::Turn says, and
- * doubles its timer each time (RFC 6347, section 4.2.4.1). A party that gets a message again sends
- * its answer again, without computing. There are no acknowledgments.
+ * Over a carrier that loses messages, a party repeats what AuthenticationScheme::FindRepeated says,
+ * and doubles its timer each time (RFC 6347, section 4.2.4.1). A party that gets a message again
+ * sends its answer again, without computing. There are no acknowledgments, so a message is repeated
+ * with all its parts. The receiver keeps the parts that have arrived (section 4.2.3).
  */
 class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
 {
@@ -70,6 +80,9 @@ class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
         Time timeout;                              //!< of a session
         Time retransmissionTimeout;                //!< the first
         uint32_t retransmissions;                  //!< of one message, at most
+        Time retransmissionJitter;                 //!< added to the first timeout, at most
+        bool paysForSockets;                       //!< false: the carrier does
+        AuthenticationScheme::Steps connecting{0}; //!< whose messages open a TCP connection
         AuthenticationObserver* observer{nullptr}; //!< may be null
     };
 
@@ -96,6 +109,21 @@ class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
   private:
     using Steps = AuthenticationScheme::Steps;
 
+    /// The parts of one message that have arrived.
+    struct Assembly
+    {
+        std::vector<bool> hasPart;
+        std::size_t missing{0};
+        uint16_t latest{0}; //!< the part that has last been added
+    };
+
+    /// A message or a part that has arrived, and that no core has taken yet.
+    struct Input
+    {
+        uint64_t bytes;
+        Time cost; //!< of reading it
+    };
+
     struct Session
     {
         uint64_t serial;  //!< distinguishes it from earlier ones of its number
@@ -105,6 +133,7 @@ class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
         Steps sent{0};
         bool isComputing{false};
         Alarm retransmission{};
+        std::map<std::size_t, Assembly> assemblies{}; //!< by step, of messages with several parts
     };
 
     /// When a session is forgotten.
@@ -118,12 +147,26 @@ class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
     void HandleMessage(const SharedBytes& message) override;
     void HandleDisconnected(uint32_t session) override;
 
+    Session* Find(const SchemeLayout::Header& header); //!< @return null: the message is ignored
     Session& Open(uint32_t number);
     void Expire();
-    void Advance(uint32_t number, Session& session);
+    bool Assemble(Session& session, const SchemeLayout::Header& header) const;
+    bool CanBegin(const Session& session) const; //!< its turn
+    void Begin(uint32_t number, Session& session, const std::optional<Input>& input);
     void EndTurn(uint32_t number, Session& session, const HostTimes& times);
+    void Answer(const SchemeLayout::Header& header, const Session& session, const Input& input);
     void Send(uint32_t number, Steps steps);
-    void PlanRetransmission(uint32_t number, Session& session, uint32_t count);
+    void StartRetransmissions(uint32_t number, Session& session);
+    void PlanRetransmission(uint32_t number, Session& session, const Time& delay, uint32_t count);
+
+    /// Has a core read @p input, if there is one, and then work for @p cost.
+    template <typename Done>
+    void Submit(const std::optional<Input>& input, Time cost, Done done);
+
+    void HandleCoreFreed();
+    Time GetReadCost(uint64_t bytes) const;
+    Time GetWriteCost(Steps steps) const;
+    Time GetConnectionCost(std::size_t step) const; //!< at either end of the step's message
     void Fail(uint32_t session, AuthenticationObserver::Failure failure) const;
     bool EndsConnections() const; //!< those that a session has for itself
     const AuthenticationScheme::Turn& GetTurn(std::size_t turn) const;
@@ -136,6 +179,12 @@ class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
     std::list<Expiry> m_expiries;                     //!< the earliest first
     Alarm m_expiry;
     uint64_t m_serials{0};
+    uint32_t m_crashes{0}; //!< so far
+    uint32_t m_running{0}; //!< tasks that have a core
+
+    /// The tasks that wait for a core, in their order. Each has the size of its Input, if any.
+    std::list<std::optional<uint64_t>> m_waiting;
+
     bool m_isDown{true};
 };
 

@@ -43,14 +43,18 @@ HandshakePairing::Add(const std::string& random, const End& end)
 class TlsParty::Meter : public Executor
 {
   public:
-    Meter(Ptr<Host> host, Ptr<Executor> executor)
-        : m_host(std::move(host)),
-          m_executor(std::move(executor))
+    /// @param connection the cost of the TCP connection, if the handshake includes it
+    Meter(const Equipment& equipment, Time connection)
+        : m_host(equipment.host),
+          m_executor(equipment.executor),
+          m_sockets(equipment.sockets),
+          m_connection(std::move(connection))
     {
     }
 
     void Submit(Time duration, Task done) override
     {
+        duration += std::exchange(m_unpaid, Time());
         const Time computed = m_host->GetCoreTime(duration);
         auto ended = [self = Ptr<Meter>(this), computed, asked = GetNow(), done = std::move(done)] {
             self->times.computed += computed;
@@ -70,6 +74,26 @@ class TlsParty::Meter : public Executor
         return times.computed;
     }
 
+    /// Adds the TCP connection to the next task, unless it has been paid for.
+    void AddConnection()
+    {
+        m_unpaid += std::exchange(m_connection, Time());
+    }
+
+    /// Adds the read of a record to the next task. The records of a flight share one read.
+    void AddRead(uint64_t bytes)
+    {
+        AddConnection();
+        const Time before = m_flight == 0 ? Time() : m_sockets.GetRead(m_flight);
+        m_flight += bytes;
+        m_unpaid += m_sockets.GetRead(m_flight) - before;
+    }
+
+    void EndFlight() //!< of the peer, which this end answers
+    {
+        m_flight = 0;
+    }
+
     HostTimes times;
     std::string random; //!< of the ClientHello; empty until that has passed the Tap
     bool isResumed{false};
@@ -77,6 +101,10 @@ class TlsParty::Meter : public Executor
   private:
     Ptr<Host> m_host;
     Ptr<Executor> m_executor;
+    SocketCosts m_sockets;
+    Time m_connection;
+    Time m_unpaid;
+    uint64_t m_flight{0}; //!< [B] received since this end has last written
 };
 
 /// The TCP connection below a handshake. It notes the ClientHello, and holds a client back.
@@ -94,6 +122,7 @@ class TlsParty::Tap : public LayeredChannel
         });
         m_below->SetReceivedCallback([this](const SharedBytes& record) {
             Note(record);
+            meter->AddRead(record.GetSize());
             Pass(m_received, record);
         });
         m_below->SetClosedCallback([this](CloseReason reason) { Pass(m_closed, reason); });
@@ -108,6 +137,10 @@ class TlsParty::Tap : public LayeredChannel
     void Send(const SharedBytes& record) override
     {
         Note(record);
+        if (!record.IsEmpty())
+        {
+            meter->EndFlight();
+        }
         LayeredChannel::Send(record);
     }
 
@@ -118,6 +151,7 @@ class TlsParty::Tap : public LayeredChannel
         if (m_isConnected)
         {
             begun = GetNow();
+            meter->AddConnection();
             Pass(m_connected);
         }
     }
@@ -208,6 +242,8 @@ TlsParty::TlsParty(std::shared_ptr<const Settings> settings,
       m_doorway(CreateObject<Doorway>(*this))
 {
     m_equipment.tls->SetTransport(m_doorway);
+    m_equipment.tls->SetWriteCost(
+        [sockets = m_equipment.sockets](uint64_t bytes) { return sockets.GetWrite(bytes); });
     if (!m_local.isDevice)
     {
         m_equipment.tls->TraceConnectWithoutContext("HandshakeCompleted",
@@ -308,7 +344,9 @@ TlsParty::Restart()
 Ptr<TlsParty::Meter>
 TlsParty::AddThread()
 {
-    auto meter = CreateObject<Meter>(m_equipment.host, m_equipment.executor);
+    const Time connection =
+        m_settings->connectsAhead ? Time() : m_equipment.sockets.GetConnection();
+    auto meter = CreateObject<Meter>(m_equipment, connection);
     m_equipment.tls->SetStrand(CreateObject<Strand>(meter));
     return meter;
 }
@@ -368,7 +406,8 @@ TlsParty::HandleAccepted(const Ptr<MessageChannel>& channel)
     if (const auto handshake = m_handshakes.extract(channel->GetPeer()))
     {
         const Meter& meter = *handshake.mapped();
-        m_settings->pairing->Add(meter.random, {meter.times, std::nullopt, Time(), meter.isResumed});
+        m_settings->pairing->Add(meter.random,
+                                 {meter.times, std::nullopt, Time(), meter.isResumed});
     }
     ScheduleTask(Time(), [channel] { channel->Close(); }); // after the call that completes it
 }
@@ -385,6 +424,10 @@ TlsParty::Remove(uint32_t number)
 {
     // The channel may be calling, and so lives until the next event.
     ScheduleTask(Time(), [channel = m_connections.extract(number).mapped().channel] {});
+    if (m_settings->connectsAhead)
+    {
+        m_equipment.executor->Submit(m_equipment.sockets.GetConnection(), nullptr);
+    }
     ConnectAhead();
 }
 

@@ -11,6 +11,7 @@
 #include "ns3/authentication-party.h"
 #include "ns3/host.h"
 #include "ns3/scheme-layout.h"
+#include "ns3/socket-costs.h"
 #include "ns3/tls-transport.h"
 
 #include <map>
@@ -55,6 +56,10 @@ class HandshakePairing
  *
  * Each connection has a thread of its own, so a server uses all its cores. The server closes the
  * connection after the handshake, and the client breaks it off at the timeout.
+ *
+ * Each flight costs one write and one read, as OpenSSL buffers its records. An end pays for the TCP
+ * connection with its first work on the handshake. If clients connect ahead, it pays when the
+ * connection has ended, so that no latency includes that.
  */
 class TlsParty : public AuthenticationParty
 {
@@ -78,6 +83,7 @@ class TlsParty : public AuthenticationParty
         Ptr<TlsTransport> tls;
         Ptr<Transport> tcp; //!< below it
         Ipv4Address server; //!< of a client
+        SocketCosts sockets;
     };
 
     /// @param local must outlive this

@@ -34,23 +34,39 @@ UdpCarrier::Fragment(uint64_t bytes, uint32_t mtu)
     const uint32_t piece = data <= room ? data : room - room % FRAGMENT_UNIT;
     const uint32_t packets = (data + piece - 1) / piece;
     const uint32_t last = data - (packets - 1) * piece;
-    return {packets, piece + IP_HEADER, last + IP_HEADER, data + uint64_t{packets} * IP_HEADER};
+    return {packets,
+            piece + IP_HEADER,
+            last + IP_HEADER,
+            data + uint64_t{packets} * IP_HEADER,
+            true};
+}
+
+uint64_t
+UdpCarrier::CountWireBytes(uint64_t bytes, uint64_t largestDatagram, uint32_t mtu)
+{
+    uint64_t sum = 0;
+    for (const uint32_t part : SchemeLayout::Split(bytes, largestDatagram))
+    {
+        sum += Fragment(part, mtu).total;
+    }
+    return sum;
 }
 
 UdpCarrier::UdpCarrier(std::shared_ptr<Network> network, Ptr<Node> node, const PartyNode& local)
     : m_network(std::move(network)),
       m_node(std::move(node)),
-      m_local(local)
+      m_local(local),
+      m_buffer(m_network->receiveBuffer)
 {
+    auto& carriers = m_network->carriers;
+    carriers.resize(std::max<std::size_t>(carriers.size(), m_local.id + 1));
+    carriers[m_local.id] = this;
 }
 
 void
 UdpCarrier::Start(Listener& listener, std::function<void()> ready)
 {
     m_listener = &listener;
-    auto& carriers = m_network->carriers;
-    carriers.resize(std::max<std::size_t>(carriers.size(), m_local.id + 1));
-    carriers[m_local.id] = this;
     if (!m_socket && m_node->GetObject<UdpSocketFactory>())
     {
         m_socket = Socket::CreateSocket(m_node, UdpSocketFactory::GetTypeId());
@@ -59,6 +75,12 @@ UdpCarrier::Start(Listener& listener, std::function<void()> ready)
         NS_ABORT_MSG_IF(!isBound,
                         m_local.name << ": UDP port " << SchemeLayout::PORT << " is in use");
         m_socket->SetRecvCallback(MakeCallback(&UdpCarrier::ReadSocket, this));
+        if (m_network->hasFragments)
+        {
+            m_node->GetObject<Ipv4>()->TraceConnectWithoutContext(
+                "Rx",
+                MakeCallback(&UdpCarrier::NotePacket, this));
+        }
     }
     if (ready)
     {
@@ -70,6 +92,8 @@ void
 UdpCarrier::Stop()
 {
     m_listener = nullptr;
+    m_buffer.Clear();
+    ++m_stops;
 }
 
 void
@@ -88,10 +112,22 @@ UdpCarrier::Send(const PartyNode& to, uint32_t /* session */, const SharedBytes&
     m_socket->SendTo(packet, 0, InetSocketAddress(to.address, SchemeLayout::PORT));
 }
 
+void
+UdpCarrier::NoteRead(uint64_t bytes)
+{
+    m_buffer.Read(GetMemory(bytes));
+}
+
 bool
 UdpCarrier::LosesMessages() const
 {
     return true;
+}
+
+const ReceiveBuffer&
+UdpCarrier::GetBuffer() const
+{
+    return m_buffer;
 }
 
 void
@@ -104,6 +140,10 @@ UdpCarrier::SendTrain(uint32_t to, const SharedBytes& message)
     const auto passage = m_network->flows->Send(m_local.id, to, train);
     if (passage.lost > 0)
     {
+        if (passage.lost < train.packets)
+        {
+            m_network->incomplete.Add(to, train.packets - passage.lost);
+        }
         return;
     }
     // To a trace, each datagram is a connection of its own, which the address of its bytes names.
@@ -130,21 +170,46 @@ UdpCarrier::ReadSocket(Ptr<Socket> socket)
 {
     while (const auto packet = socket->Recv())
     {
-        std::vector<uint8_t> head(std::min<std::size_t>(packet->GetSize(), sizeof(uint32_t)));
+        std::vector<uint8_t> head(
+            std::min<std::size_t>(packet->GetSize(), SchemeLayout::LONGEST_HEADER));
         const uint32_t copied = packet->CopyData(head.data(), static_cast<uint32_t>(head.size()));
         Deliver(SharedBytes(std::move(head)).WithZeros(packet->GetSize() - copied));
     }
 }
 
 void
+UdpCarrier::NotePacket(Ptr<const Packet> packet, Ptr<Ipv4> /* ip */, uint32_t /* interface */)
+{
+    Ipv4Header header;
+    packet->PeekHeader(header);
+    const bool isFragment = !header.IsLastFragment() || header.GetFragmentOffset() > 0;
+    if (isFragment && header.GetDestination() == m_local.address)
+    {
+        m_network->incomplete.AddFragment(m_local.id, header);
+    }
+}
+
+void
 UdpCarrier::Deliver(const SharedBytes& message)
 {
-    Freezer::Call(m_local.id | Freezer::PROGRAMS, [this, message] {
-        if (m_listener)
+    if (!m_listener || !m_buffer.Admit(GetMemory(message.GetSize())))
+    {
+        return;
+    }
+    Freezer::Call(m_local.id | Freezer::PROGRAMS, [this, message, stops = m_stops] {
+        if (stops == m_stops)
         {
             m_listener->HandleMessage(message);
         }
     });
+}
+
+uint32_t
+UdpCarrier::GetMemory(uint64_t bytes) const
+{
+    const auto train = Fragment(bytes, m_network->mtu);
+    return (train.packets - 1) * ReceiveBuffer::GetTrueSize(train.largest) +
+           ReceiveBuffer::GetTrueSize(train.last);
 }
 
 } // namespace iotledger

@@ -8,6 +8,9 @@
 #define UDP_CARRIER_H
 
 #include "ns3/flow-network.h"
+#include "ns3/incomplete-datagrams.h"
+#include "ns3/ipv4.h"
+#include "ns3/receive-buffer.h"
 #include "ns3/scheme-carrier.h"
 #include "ns3/socket.h"
 
@@ -20,13 +23,16 @@ namespace iotledger
 {
 
 /**
- * @brief Sends each message of a scheme as one UDP datagram (RFC 768). Internal.
+ * @brief Sends each message of a scheme, or each of its parts, as one UDP datagram (RFC 768).
+ * Internal.
  *
  * Between nodes that have packets, it uses ns-3's sockets. Otherwise a FlowNetwork works out when
  * the datagram arrives. IP fragments a datagram that exceeds the MTU, and loses it with any of its
  * fragments (RFC 791, section 3.2).
  *
- * Left out: the limit of a socket's receive buffer, ICMP, and the timeouts of a NAT.
+ * A datagram is in the node's ReceiveBuffer from its arrival until NoteRead.
+ *
+ * Left out: Linux's limit on the memory for incomplete datagrams, ICMP, and the timeouts of a NAT.
  */
 class UdpCarrier : public SchemeCarrier
 {
@@ -36,13 +42,19 @@ class UdpCarrier : public SchemeCarrier
     /// What the carriers of one network share.
     struct Network
     {
-        Ptr<FlowNetwork> flows;              //!< null: packets travel
-        uint32_t mtu{0};                     //!< [B] of the flows
-        std::vector<UdpCarrier*> carriers{}; //!< by the id of their node; null: none listens
+        Ptr<FlowNetwork> flows; //!< null: packets travel
+        uint32_t mtu;           //!< [B]
+        uint32_t receiveBuffer; //!< [B] of each node
+        bool hasFragments;      //!< whether a datagram exceeds the MTU
+        IncompleteDatagrams incomplete;
+        std::vector<UdpCarrier*> carriers{}; //!< by the id of their node; null: it has none
     };
 
     /// @return the IP packets of a datagram. @param bytes of its payload
     static FlowNetwork::Train Fragment(uint64_t bytes, uint32_t mtu);
+
+    /// @return [B] of the IP packets of a message. @param largestDatagram see SchemeLayout::Split
+    static uint64_t CountWireBytes(uint64_t bytes, uint64_t largestDatagram, uint32_t mtu);
 
     /// @param local must outlive this
     UdpCarrier(std::shared_ptr<Network> network, Ptr<Node> node, const PartyNode& local);
@@ -50,18 +62,25 @@ class UdpCarrier : public SchemeCarrier
     void Start(Listener& listener, std::function<void()> ready) override;
     void Stop() override;
     void Send(const PartyNode& to, uint32_t session, const SharedBytes& message) override;
+    void NoteRead(uint64_t bytes) override;
     bool LosesMessages() const override;
+
+    const ReceiveBuffer& GetBuffer() const;
 
   private:
     void SendTrain(uint32_t to, const SharedBytes& message);
     void ReadSocket(Ptr<Socket> socket);
+    void NotePacket(Ptr<const Packet> packet, Ptr<Ipv4> ip, uint32_t interface);
     void Deliver(const SharedBytes& message); //!< when the node's program runs
+    uint32_t GetMemory(uint64_t bytes) const; //!< @return [B] of a datagram in the buffer
 
     std::shared_ptr<Network> m_network;
     Ptr<Node> m_node;
     const PartyNode& m_local;
     Ptr<Socket> m_socket;          //!< null: the node has no Internet stack
     Listener* m_listener{nullptr}; //!< null: it is stopped
+    ReceiveBuffer m_buffer;
+    uint32_t m_stops{0}; //!< so far
 };
 
 } // namespace iotledger

@@ -43,6 +43,7 @@ NAMES = {
     "replication": "the window of blocks in flight at {}",
     "pipeline": "the commit pipeline of {}",
     "socket": "the TCP send buffer of {}",
+    "receive-buffer": "the UDP receive buffer of {}",
     "retransmission": "the retransmissions of {}",
     "delay": "the delay of the link of {}",
     "duty": "the duty cycle of {}",
