@@ -103,7 +103,7 @@ class SchemeTables
             SchemeStepRow step{0, name, ++number, party, Time(), receiver};
             step.resumes = isResumed ? AuthenticationSettings::TLS : "";
             AddStep(std::move(step), 8 * flight.bytes, "tcp");
-            const auto profile = GetProfile(party)->WithGivenCosts(GetHost(party).operations);
+            const auto& profile = *GetProfile(party);
             // A certificate without ECDSA costs an x509-verify less its signature's verification.
             const bool isDecoded = std::any_of(flight.charges.begin(),
                                                flight.charges.end(),
@@ -198,7 +198,9 @@ class SchemeTables
     {
         if (transport == "udp")
         {
-            return UdpCarrier::Fragment(bytes, m_mtu).total;
+            uint64_t largest = UdpCarrier::MOST_BYTES;
+            m_point.Take("authentication.udp.maxDatagramSize", &ScenarioFields::GetSize, largest);
+            return UdpCarrier::CountWireBytes(bytes, largest, m_mtu);
         }
         const bool isPublished = transport == "mqtt";
         if (isPublished)

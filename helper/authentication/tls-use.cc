@@ -68,7 +68,9 @@ DescribeTlsUse(const ScenarioPoint& point, ScenarioUse& use)
     }
     const auto client = MakeEndWithGivenCosts(hosts, settings.device);
     const auto server = MakeEndWithGivenCosts(hosts, settings.tlsServer);
-    for (const auto& flight : ListTlsFlights(point, client, server))
+    auto [flights, resumed] = ListTlsFlights(point, client, server);
+    flights.insert(flights.end(), resumed.begin(), resumed.end());
+    for (const auto& flight : flights)
     {
         AddFlightOperations(flight,
                             *(flight.isServer ? server : client).profile,
