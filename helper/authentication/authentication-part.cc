@@ -5,6 +5,7 @@
  */
 
 #include "ns3/arrival-schedule.h"
+#include "ns3/authentication-meter.h"
 #include "ns3/authentication-recorder.h"
 #include "ns3/authentication-rows.h"
 #include "ns3/authentication-section.h"
@@ -21,6 +22,7 @@
 #include "ns3/process.h"
 #include "ns3/program-loop.h"
 #include "ns3/progress-watchdog.h"
+#include "ns3/run-statistics.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/string.h"
@@ -84,6 +86,7 @@ class AuthenticationPart : public SimulationPart
                                                             !isTls && m_options->transport == "udp",
                                                             m_options->connection == "new"},
                            [this](bool isTimeout) { HandleEnded(isTimeout); });
+        InstallMeter();
         for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
         {
             auto local = m_layout->GetNodes(party).begin();
@@ -114,6 +117,7 @@ class AuthenticationPart : public SimulationPart
     void Start(std::function<void()> ended) override
     {
         m_ended = std::move(ended);
+        m_meter->Start();
         ScheduleTask(Time(), [this] { StartPrograms(); });
     }
 
@@ -135,6 +139,7 @@ class AuthenticationPart : public SimulationPart
     void Finish() override
     {
         m_recorder->AddEvents(m_network.events);
+        m_meter->Finish();
     }
 
     void Write(const std::string& folder) const override
@@ -142,6 +147,17 @@ class AuthenticationPart : public SimulationPart
         auto table = MakeCsvTable(AuthenticationRow::Describe());
         m_recorder->AddRows(table, m_network.run);
         table.Write(folder + "/authentications.csv");
+        m_meter->Write(folder);
+    }
+
+    void Describe(RunStatistics& statistics) const override
+    {
+        if (m_wiring)
+        {
+            const auto warnings = m_wiring->ReviewFragments("authentication.udp.maxDatagramSize");
+            auto& all = statistics.diagnostics;
+            all.insert(all.end(), warnings.begin(), warnings.end());
+        }
     }
 
     void Dispose() override
@@ -213,7 +229,23 @@ class AuthenticationPart : public SimulationPart
         }
         const auto& parties = m_scheme.GetParties();
         const auto device = std::find(parties.begin(), parties.end(), m_settings.device);
-        return std::make_shared<SchemeLayout>(m_scheme, std::move(nodes), device - parties.begin());
+        return std::make_shared<SchemeLayout>(m_scheme,
+                                              std::move(nodes),
+                                              device - parties.begin(),
+                                              PartyWiring::GetLargestPart(*m_options));
+    }
+
+    void InstallMeter()
+    {
+        m_meter = std::make_unique<AuthenticationMeter>(m_network, m_layout, m_settings.chosen);
+        m_recorder->SetListener(*m_meter);
+        for (const auto& [party, environments] : m_environments)
+        {
+            for (const auto& placed : environments)
+            {
+                m_meter->AddNode(party, placed.node, placed.machine.host);
+            }
+        }
     }
 
     /// @return how many random streams it took.
@@ -237,16 +269,18 @@ class AuthenticationPart : public SimulationPart
     {
         if (m_network.faults.IsEmpty())
         {
-            return environment.machine.host;
+            return m_meter->WatchWork(*environment.node, environment.machine.host);
         }
-        return CreateObject<Process>(environment.machine.host);
+        return m_meter->WatchWork(*environment.node,
+                                  CreateObject<Process>(environment.machine.host));
     }
 
     /// @return what runs the steps of an MQTT client in turn with its reads and writes.
     Ptr<Executor> MakeLoop(const Environment& environment, const std::string& party) const
     {
         const auto& host = environment.machine.host;
-        const auto loop = CreateObject<ProgramLoop>(host, host, environment.strand);
+        const auto processor = m_meter->WatchWork(*environment.node, host);
+        const auto loop = CreateObject<ProgramLoop>(host, processor, environment.strand);
         auto& load = m_network.load;
         const auto getLoad = [loop] { return ResourceLoad{Time(), loop->GetWait()}; };
         const auto getTotals = [loop] { return loop->GetTotals(); };
@@ -258,7 +292,8 @@ class AuthenticationPart : public SimulationPart
     void InstallScheme(int64_t stream)
     {
         const auto mtu = static_cast<uint32_t>(m_network.scenario.GetSize("network.mtu"));
-        const PartyWiring wiring(m_layout, *m_options, m_network.transport, m_network.flows, mtu);
+        const PartyWiring& wiring =
+            m_wiring.emplace(m_layout, *m_options, m_network.transport, m_network.flows, mtu);
         wiring.SetObserver(*m_recorder);
         Ptr<UniformRandomVariable> random; // of the party
         std::map<std::string, std::shared_ptr<const StepCosts>> costsByHost;
@@ -287,6 +322,36 @@ class AuthenticationPart : public SimulationPart
                                   {machine.host, executor, costs, random},
                                   m_mqtt ? MakeMqttCarrier(environment, local, *random) : nullptr);
         }
+        if (m_options->transport == "udp")
+        {
+            WatchReceiveBuffers();
+        }
+    }
+
+    void WatchReceiveBuffers() const
+    {
+        for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
+        {
+            const auto& nodes = m_layout->GetNodes(party);
+            std::vector<WaitRecorder::Member> members;
+            for (const auto& node : nodes)
+            {
+                members.push_back({&node.name, members.size()});
+            }
+            m_network.load.GetWaits().WatchGroup("receive-buffer",
+                                                 m_scheme.GetParties()[party],
+                                                 "authentication.udp.receiveBuffer",
+                                                 std::move(members),
+                                                 [this, &nodes](std::size_t place) {
+                                                     return m_wiring->GetBufferTotals(nodes[place]);
+                                                 });
+        }
+    }
+
+    SocketCosts MakeSocketCosts(const Environment& environment) const
+    {
+        const HostPlacement& host = *m_network.description->Get(environment.name).host;
+        return {environment.machine.profile, host.operations};
     }
 
     std::unique_ptr<SchemeCarrier> MakeMqttCarrier(const Environment& environment,
@@ -299,11 +364,18 @@ class AuthenticationPart : public SimulationPart
         {
             client->KeepSession();
         }
+        const auto& given = m_network.description->Get(local.name).host->operations;
+        if (given.count(SocketCosts::READ) > 0 || given.count(SocketCosts::WRITE) > 0)
+        {
+            const SocketCosts sockets = MakeSocketCosts(environment);
+            client->SetCosts([sockets](uint64_t bytes) { return sockets.GetRead(bytes); },
+                             [sockets](uint64_t bytes) { return sockets.GetWrite(bytes); });
+        }
         // As with the default of traffic.startSpread.
         client->SetStartTime(Seconds(random.GetValue()));
-        m_network.connections.Watch(client,
-                                    environment.name,
-                                    m_mqtt->GetBrokers()[environment.broker].environment.name);
+        const auto& broker = m_mqtt->GetBrokers()[environment.broker].environment;
+        m_network.connections.Watch(client, environment.name, broker.name);
+        m_meter->WatchClient(*environment.node, *client, environment.strand, broker.node);
         return std::make_unique<MqttCarrier>(client, local, qos);
     }
 
@@ -322,11 +394,20 @@ class AuthenticationPart : public SimulationPart
                                std::make_shared<HandshakePairing>(*m_recorder)});
         // All servers have the certificate of the first, as the replicas of one service do.
         const auto& service = m_layout->GetNodes(1).front().name;
+        // With the given times, by the profile that they replace; never iterated.
+        std::map<const CryptoProfile*, std::shared_ptr<const CryptoProfile>> profiles;
         for (auto& [party, environment, local, program] : m_members)
         {
+            auto& profile = profiles[environment.machine.profile.get()];
+            if (!profile)
+            {
+                const auto& given = m_network.description->Get(local.name).host->operations;
+                profile = std::make_shared<CryptoProfile>(
+                    environment.machine.profile->WithGivenCosts(given));
+            }
             const auto crypto = CreateObject<Crypto>();
             crypto->SetAttribute("Execution", StringValue(scenario.GetText("crypto.execution")));
-            crypto->SetProfile(environment.machine.profile);
+            crypto->SetProfile(profile);
             stream += crypto->AssignStreams(stream);
             const auto& subject = local.isDevice ? local.name : service;
             const auto place = static_cast<uint32_t>(&local - m_layout->GetNodes(party).data());
@@ -338,7 +419,8 @@ class AuthenticationPart : public SimulationPart
                 MakeExecutor(environment),
                 m_tls->Wrap(subject, service, m_network.transport, crypto, nullptr),
                 m_network.transport,
-                server.address};
+                server.address,
+                MakeSocketCosts(environment)};
             program = std::make_unique<TlsParty>(settings, local, equipment);
         }
         m_tls->Certify();
@@ -457,9 +539,11 @@ class AuthenticationPart : public SimulationPart
     std::map<std::string, std::vector<Environment>> m_environments; //!< by party
     std::shared_ptr<const SchemeLayout> m_layout;
     std::optional<AuthenticationRecorder> m_recorder;
-    Ptr<TlsProvisioning> m_tls;       //!< null: the scheme is another
-    std::vector<Member> m_members;    //!< in the order of the parties
-    std::vector<Arrivals> m_arrivals; //!< by device
+    std::unique_ptr<AuthenticationMeter> m_meter;
+    std::optional<PartyWiring> m_wiring; //!< nothing: the scheme is TLS
+    Ptr<TlsProvisioning> m_tls;          //!< null: the scheme is another
+    std::vector<Member> m_members;       //!< in the order of the parties
+    std::vector<Arrivals> m_arrivals;    //!< by device
     Ptr<UniformRandomVariable> m_spread{CreateObject<UniformRandomVariable>()};
     ProgressWatchdog m_watchdog;
     Phase m_phase{Phase::CONNECTING};

@@ -39,6 +39,12 @@ AuthenticationRecorder::AuthenticationRecorder(Settings settings, std::function<
 }
 
 void
+AuthenticationRecorder::SetListener(Listener& listener)
+{
+    m_listener = &listener;
+}
+
+void
 AuthenticationRecorder::HandleStarted(uint32_t session)
 {
     Record& record = m_records.emplace_back(Record{GetNow()});
@@ -48,6 +54,10 @@ AuthenticationRecorder::HandleStarted(uint32_t session)
     if (!m_timeout.IsSet())
     {
         PlanTimeout();
+    }
+    if (m_listener)
+    {
+        m_listener->HandleStarted(record);
     }
     if (auto* causes = CauseObserver::Get())
     {
@@ -109,13 +119,17 @@ AuthenticationRecorder::HandleFailure(uint32_t session, Failure failure)
 }
 
 void
-AuthenticationRecorder::HandleHandshake(uint32_t session, Time connected, const HostTimes& times)
+AuthenticationRecorder::HandleHandshake(uint32_t session,
+                                        Time connected,
+                                        const HostTimes& times,
+                                        bool isResumed)
 {
     if (const auto found = m_inFlight.find(session); found != m_inFlight.end())
     {
         Record& record = *found->second.record;
         record.start = m_settings.includesConnecting ? record.start : connected;
         record.times = times;
+        record.isResumed = isResumed;
         End(found, Outcome::OK);
     }
 }
@@ -145,6 +159,7 @@ AuthenticationRecorder::AddRows(CsvTable& table, uint64_t run) const
         row.end = record.outcome == Outcome::IN_FLIGHT ? TimeCell() : record.end;
         row.outcome = GetOutcomeName(record.outcome);
         row.retransmissions = record.retransmissions;
+        row.isResumed = record.isResumed;
         if (record.outcome == Outcome::OK)
         {
             // Both ends of a TLS handshake may work at once, but only for a short time.
@@ -189,6 +204,10 @@ AuthenticationRecorder::End(InFlight::iterator progress, Outcome outcome)
     record.end = GetNow();
     record.outcome = outcome;
     m_inFlight.erase(progress);
+    if (m_listener)
+    {
+        m_listener->HandleEnded(record);
+    }
     if (auto* causes = CauseObserver::Get())
     {
         causes->End(m_settings.layout->FindDevice(record.session).id, "operation", &record);

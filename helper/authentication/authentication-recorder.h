@@ -15,6 +15,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -51,6 +52,16 @@ class AuthenticationRecorder : public AuthenticationObserver
         uint32_t session{0};
         uint16_t retransmissions{0};
         Outcome outcome{Outcome::IN_FLIGHT};
+        std::optional<bool> isResumed{}; //!< only a complete TLS handshake has it
+    };
+
+    /// Is told of each authentication. A record stays in its place.
+    class Listener
+    {
+      public:
+        virtual ~Listener() = default;
+        virtual void HandleStarted(const Record& record) = 0;
+        virtual void HandleEnded(const Record& record) = 0;
     };
 
     struct Settings
@@ -67,6 +78,8 @@ class AuthenticationRecorder : public AuthenticationObserver
     /// @param ended is called after each end, with whether it was a timeout; may be null
     AuthenticationRecorder(Settings settings, std::function<void(bool isTimeout)> ended);
 
+    void SetListener(Listener& listener); //!< before the first authentication
+
     void HandleStarted(uint32_t session) override;
     void HandleTurnBegun(uint32_t session) override;
     void HandleTurnEnded(uint32_t session,
@@ -75,7 +88,10 @@ class AuthenticationRecorder : public AuthenticationObserver
                          const HostTimes& times) override;
     void HandleRetransmission(uint32_t session) override;
     void HandleFailure(uint32_t session, Failure failure) override;
-    void HandleHandshake(uint32_t session, Time connected, const HostTimes& times) override;
+    void HandleHandshake(uint32_t session,
+                         Time connected,
+                         const HostTimes& times,
+                         bool isResumed) override;
 
     std::size_t CountInFlight() const;
     const std::deque<Record>& GetRecords() const; //!< in the order in which they started
@@ -101,6 +117,7 @@ class AuthenticationRecorder : public AuthenticationObserver
 
     Settings m_settings;
     std::function<void(bool isTimeout)> m_ended;
+    Listener* m_listener{nullptr};
     std::deque<Record> m_records;
     InFlight m_inFlight;
     std::size_t m_oldest{0}; //!< place in m_records before which all have ended

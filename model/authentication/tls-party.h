@@ -11,6 +11,7 @@
 #include "ns3/authentication-party.h"
 #include "ns3/host.h"
 #include "ns3/scheme-layout.h"
+#include "ns3/socket-costs.h"
 #include "ns3/tls-transport.h"
 
 #include <map>
@@ -37,6 +38,7 @@ class HandshakePairing
         HostTimes times;
         std::optional<uint32_t> session{}; //!< only the client knows it
         Time begun{};                      //!< when the client began with the ClientHello
+        bool isResumed{false};             //!< only the server reports it
     };
 
     explicit HandshakePairing(AuthenticationObserver& observer);
@@ -54,6 +56,10 @@ class HandshakePairing
  *
  * Each connection has a thread of its own, so a server uses all its cores. The server closes the
  * connection after the handshake, and the client breaks it off at the timeout.
+ *
+ * Each flight costs one write and one read, as OpenSSL buffers its records. An end pays for the TCP
+ * connection with its first work on the handshake. If clients connect ahead, it pays when the
+ * connection has ended, so that no latency includes that.
  */
 class TlsParty : public AuthenticationParty
 {
@@ -77,6 +83,7 @@ class TlsParty : public AuthenticationParty
         Ptr<TlsTransport> tls;
         Ptr<Transport> tcp; //!< below it
         Ipv4Address server; //!< of a client
+        SocketCosts sockets;
     };
 
     /// @param local must outlive this
@@ -104,6 +111,7 @@ class TlsParty : public AuthenticationParty
     Connection Connect();   //!< its handshake waits for Tap::Release
     void ConnectAhead();
     void ReportReady();
+    void HandleCompleted(const Address& peer, const TlsHandshakeSummary& summary);
     void HandleAccepted(const Ptr<MessageChannel>& channel);
     void GiveUp(uint32_t session);
     void Remove(uint32_t number);

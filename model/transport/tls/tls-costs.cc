@@ -46,6 +46,15 @@ GetKeyBlock(TlsCipherSuite suite)
     return suite == TlsCipherSuite::AES_128_GCM_SHA256 ? 4 : 6; // 40 B, 72 B
 }
 
+/// @return whether x509-verify can include ecdsa-p256-verify. A user may give a shorter time.
+bool
+IncludesVerification(const CryptoProfile& profile)
+{
+    return profile.GetOrigin(CryptoOperation::X509_VERIFY, 0) != CostOrigin::GIVEN ||
+           profile.GetCost(CryptoOperation::X509_VERIFY, 0, 0.5) >=
+               profile.GetCost(CryptoOperation::ECDSA_P256_VERIFY, 0, 0.5);
+}
+
 } // namespace
 
 TypeId
@@ -87,6 +96,7 @@ TlsCosts::AddMessage(const SharedBytes& message, bool isSent)
         AddServerHello(isSent);
         break;
     case TlsHandshakeType::CERTIFICATE:
+        m_isFull = true;
         if (!isSent)
         {
             AddCertificates(unpacked->body);
@@ -121,6 +131,7 @@ TlsCosts::AddMessage(const SharedBytes& message, bool isSent)
         if (isSent)
         {
             AddTicket(unpacked->body.GetSize(), CryptoOperation::AES_256_CBC_ENCRYPT);
+            AddTicketRemainder();
         }
         break;
     default:
@@ -181,6 +192,11 @@ void
 TlsCosts::AddHmacs(uint32_t count, uint64_t bytes)
 {
     const double quantile = m_crypto->DrawQuantile();
+    if (m_crypto->GetProfile().GetOrigin(CryptoOperation::HMAC_SHA_256, bytes) == CostOrigin::GIVEN)
+    {
+        Charge(CryptoOperation::HMAC_SHA_256, bytes, static_cast<int>(count), quantile);
+        return;
+    }
     Charge(CryptoOperation::SHA_256, BLOCK + bytes, static_cast<int>(count), quantile);
     Charge(CryptoOperation::SHA_256, BLOCK + 32, static_cast<int>(count), quantile);
 }
@@ -248,12 +264,16 @@ TlsCosts::AddCertificates(const SharedBytes& body)
         const int count = i == 0 && m_looksUpRevocation ? 2 : 1;
         Charge(CryptoOperation::X509_VERIFY, 0, count, quantile);
         const auto issuer = FindIssuerKey((*chain)[i]);
-        if (issuer && issuer->isRsa && profile.HasRsa(issuer->bits))
+        if (!issuer || (!issuer->isRsa && !issuer->mlDsa) || !IncludesVerification(profile))
+        {
+            continue;
+        }
+        if (issuer->isRsa && profile.HasRsa(issuer->bits))
         {
             Charge(CryptoOperation::RSA_OAEP_ENCRYPT, issuer->bits, count, quantile);
             Charge(CryptoOperation::ECDSA_P256_VERIFY, 0, -count, quantile);
         }
-        else if (issuer && issuer->mlDsa && profile.Has(issuer->mlDsa->verify))
+        else if (issuer->mlDsa && profile.Has(issuer->mlDsa->verify))
         {
             Charge(issuer->mlDsa->verify, 0, count, quantile);
             Charge(CryptoOperation::ECDSA_P256_VERIFY, 0, -count, quantile);
@@ -302,12 +322,17 @@ TlsCosts::AddServerHello(bool isSent)
 void
 TlsCosts::AddFinished(bool isSent)
 {
+    const bool isFirst = !std::exchange(m_hasFinished, true);
+    if (isFirst)
+    {
+        AddHandshakeRemainder();
+    }
     if (m_settings.version == TlsVersion::TLS_1_3)
     {
         AddHmacs(isSent == m_isServer ? SERVER_FINISHED : CLIENT_FINISHED);
         return;
     }
-    if (!std::exchange(m_hasKeys, true))
+    if (isFirst)
     {
         AddHmacs(GetKeyBlock(m_settings.suite));
     }
@@ -330,6 +355,37 @@ TlsCosts::AddSigned(const TlsMessage& message, bool isSent)
     if (signature)
     {
         AddSignature(signature->scheme, signature->value.GetSize(), isSent);
+    }
+}
+
+void
+TlsCosts::AddRemainder(CryptoOperation part)
+{
+    // The remainder is a difference of measured times, so its spread is mostly their noise.
+    constexpr double MEDIAN = 0.5;
+    m_cost += m_crypto->GetProfile().GetTlsRemainder(part, MEDIAN);
+}
+
+void
+TlsCosts::AddHandshakeRemainder()
+{
+    if (m_isFull)
+    {
+        AddRemainder(m_isServer ? CryptoOperation::TLS_SERVER_FULL
+                                : CryptoOperation::TLS_CLIENT_FULL);
+        return;
+    }
+    AddRemainder(m_isServer ? CryptoOperation::TLS_SERVER_RESUMED
+                            : CryptoOperation::TLS_CLIENT_RESUMED);
+    AddTicketRemainder(); // of the ticket that was accepted
+}
+
+void
+TlsCosts::AddTicketRemainder()
+{
+    if (m_isServer && m_settings.clientAuthentication)
+    {
+        AddRemainder(CryptoOperation::TLS_TICKET_CERTIFICATE);
     }
 }
 
