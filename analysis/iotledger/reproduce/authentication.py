@@ -131,6 +131,7 @@ def simulate(point: Point, profile: Path, spread: float, number: int) -> Figures
         "crypto.profile": str(profile),
         "hosts.client.speed": CLIENT_SPEED,
         "authentication": {"parties": {"client": clients, "server": 1}, **load},
+        "authentication.device": "client",
         **_describe_system(point.system, point.transport),
     }
     if point.receive_buffer:
