@@ -184,7 +184,8 @@ AuthenticationRow::Describe()
             "timed out otherwise); disconnected (a connection of its own was refused or broken "
             "off); device down (the node of its first step had crashed); "
             "or in-flight (it had not ended at the end of the run)."),
-        Column("compute_s", &Row::compute, "s", "Time for which the parties computed."),
+        Column("compute_s", &Row::compute, "s", 
+            "Time for which the parties computed. Except with MQTT, it includes their sockets."),
         Column("core_wait_s", &Row::coreWait, "s", "Time for which they waited for a core."),
         Column("network_s", &Row::network, "s",
             "The rest of the latency: links, retransmissions, TCP's handshake and an MQTT broker."),

@@ -147,7 +147,7 @@ WarnOfUnlikeHosts(ScenarioPoint& point, const std::string& party, const PartyHos
     }
 }
 
-/// Warns of a swept host profile that can change only the energy, since all times are given.
+/// Warns of a swept host profile that changes no step's time, since all are given.
 void
 WarnOfUnchargedProfiles(ScenarioPoint& point, const NodeIndex& index)
 {
@@ -182,7 +182,8 @@ WarnOfUnchargedProfiles(ScenarioPoint& point, const NodeIndex& index)
         {
             point.Warn(DiagnosticCode::NO_EFFECT,
                        key,
-                       "no effect on CPU times, because no step takes its time from this profile",
+                       "no effect on CPU times other than those of sockets, because no step takes "
+                       "its time from this profile",
                        "given times hold on every board; sweep them, or hosts.NAME.speed");
         }
     }

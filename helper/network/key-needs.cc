@@ -74,18 +74,19 @@ SuggestComputedOperation(const ValueContext& value)
     {
         computed.insert(use.operations.begin(), use.operations.end());
     }
-    if (computed.empty())
-    {
-        return "";
-    }
     if (computed.count(value.name) > 0)
     {
         return "give it to the host of the nodes that compute it";
     }
-    const std::vector<std::string> names(computed.begin(), computed.end());
-    const auto meant = SuggestOperation(value.name, names);
-    return meant.empty() ? "the nodes compute " + ListNames(names)
-                         : "did you mean '" + meant + "'?";
+    const auto meant = SuggestOperation(value.name, {computed.begin(), computed.end()});
+    if (!meant.empty())
+    {
+        return "did you mean '" + meant + "'?";
+    }
+    // No step names the operations of sockets.
+    computed.erase(std::string(GetCryptoOperationName(CryptoOperation::SOCKET_READ)));
+    computed.erase(std::string(GetCryptoOperationName(CryptoOperation::SOCKET_WRITE)));
+    return computed.empty() ? "" : "the nodes compute " + ListNames(computed);
 }
 
 } // namespace

@@ -391,8 +391,8 @@ WaitRow::Describe()
     static const auto table = DescribeTable("waits", ResultTable::Join::BY_TIME,
         "One row per period, kind of queue, node role and key, with totals over the role's nodes. "
         "Work counts as soon as its wait is known. A queue with several causes of waiting has a "
-        "row for the key of each, with all arrivals and a part of the time. Queues in which no "
-        "time was spent have no row. With --cores, each partition has its own rows.", {
+        "row for the key of each, with all arrivals and a part of the time. Queues that neither "
+        "held nor dropped work have no row. With --cores, each partition has its own rows.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("begin_s", &Row::begin, "s",
             "Start of the period: one of load.csv, or the rounds of key verification."),
@@ -410,12 +410,14 @@ WaitRow::Describe()
             "delay (the propagation delay of a link, as a service time), radio (for a radio to "
             "wake up or join its network), boot (for a board to wake up), sleep (readings of a "
             "sleeping publisher, for their batch), connection (messages of an MQTT client, for its "
-            "connection), offline (messages in a broker, for their subscriber to connect) and "
-            "scheduling (for a device's operating system, in key verification)."),
+            "connection), offline (messages in a broker, for their subscriber to connect), "
+            "scheduling (for a device's operating system, in key verification) and receive-buffer "
+            "(of a UDP socket; it has only drops, since the wait of its datagrams counts as cpu)."),
         Column("role", &Row::role, "", "Role of the nodes, or the name of a Wi-Fi cell."),
         Column("nodes", &Row::nodes, "", "Number of nodes at which work spent time."),
         Column("node", &Row::node, "",
-            "The node or shared machine at which work spent the most time."),
+            "The node or shared machine at which work spent the most time, or else that dropped "
+            "the most."),
         Column("arrivals", &Row::arrivals, "",
             "Number of tasks, packets, messages or transactions, including those that did not "
             "wait, except for the kinds socket, unread, connection and offline. At message level, packets that are sent together count as one."),
@@ -424,7 +426,8 @@ WaitRow::Describe()
             "Sum of their service times; 0 for a queue that only holds work back."),
         Column("drops", &Row::drops, "",
             "Number of packets for which a switch port or a Wi-Fi device had no room, counted like "
-            "arrivals, or of items that a program's full queue refused. Dropped messages and "
+            "arrivals, of datagrams for which a receive buffer had none, or of items that a "
+            "program's full queue refused. Dropped messages and "
             "operations are in balance.csv and events.csv."),
         Column("key", &Row::key, "",
             "The scenario key that relieves the queue at that node. Empty if there is none. For "

@@ -365,14 +365,18 @@ SchemeParty::EndTurn(uint32_t number, Session& session, const HostTimes& times)
     }
 }
 
-/// Reads a repeated message, and sends its answer again.
+/// Reads a repeated message, and sends its answer again, unless the timer is going to.
 void
 SchemeParty::Answer(const SchemeLayout::Header& header, const Session& session, const Input& input)
 {
     // A step that waits for a core is ahead of this read, and may have sent its message by then.
     const bool isSending = session.isComputing && GetTurn(session.turn).to != NO_TURN;
     const Steps sent = session.sent | (isSending ? Steps{1} << session.turn : 0);
-    const Steps answer = m_carrier->LosesMessages() ? GetTurn(header.step).answer & sent : 0;
+    Steps answer = m_carrier->LosesMessages() ? GetTurn(header.step).answer & sent : 0;
+    if (session.retransmission.IsSet())
+    {
+        answer &= ~m_settings->layout->GetScheme().FindRepeated(session.turn, session.received);
+    }
     Submit(input,
            GetWriteCost(answer),
            [this, number = header.session, serial = session.serial, answer] {

@@ -67,8 +67,9 @@ class StepCosts
  *
  * Over a carrier that loses messages, a party repeats what AuthenticationScheme::FindRepeated says,
  * and doubles its timer each time (RFC 6347, section 4.2.4.1). A party that gets a message again
- * sends its answer again, without computing. There are no acknowledgments, so a message is repeated
- * with all its parts. The receiver keeps the parts that have arrived (section 4.2.3).
+ * sends its answer again, without computing, unless its own timer is running for that answer. There
+ * are no acknowledgments, so a message is repeated with all its parts. The receiver keeps the parts
+ * that have arrived (section 4.2.3).
  */
 class SchemeParty : public AuthenticationParty, private SchemeCarrier::Listener
 {

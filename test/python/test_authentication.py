@@ -12,6 +12,7 @@ long = pytest.mark.long
 FIDELITIES = ["message", "packet"]
 PPP, UDP, TCP = 2, 28, 52  # [B] headers of the link, and of the transports with IP
 RATE, DELAY = 1e6, 0.02  # of a sensor's link
+FREE_SOCKETS = {"socket-read": "0s", "socket-write": "0s"}  # see test_socket_costs.py
 CHAIN = [
     {"from": "sensor", "time": "3ms", "to": "gateway", "size": "1056bit"},
     {"from": "gateway", "time": "1ms", "to": "server", "size": "80B"},
@@ -32,7 +33,7 @@ def scenario(steps, sensors=1, keys=None, **section):
     parties = {step["from"]: 1 for step in steps} | {"sensor": sensors}
     return {
         "network": {"fidelity": "message", "link": {"rate": "1Mbps", "delay": "20ms"}},
-        "crypto.operations": {"puf": "2ms"},
+        "crypto.operations": {"puf": "2ms", **FREE_SOCKETS},
         "authentication": {
             "parties": parties,
             "interval": "1s",

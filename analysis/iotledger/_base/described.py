@@ -306,6 +306,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "authentication.udp": {"relief": "fields"},
     "authentication.udp.retransmissionTimeout": {"relief": "halve"},
     "authentication.udp.retransmissions": {"relief": "double"},
+    "authentication.udp.receiveBuffer": {"relief": "double"},
     "authentication.arrivals": {"load": "unordered"},
     "authentication.interval": {"load": "lower"},
     "authentication.jitter": {"load": "unordered"},
@@ -1118,12 +1119,18 @@ TABLES: dict[str, dict[str, Any]] = {
                 "ok; no answer (over UDP, it timed out while no party was working on it); timeout (it timed out "
                 "otherwise); disconnected (a connection of its own was refused or broken off); device down (the "
                 "node of its first step had crashed); or in-flight (it had not ended at the end of the run)."),
-            "compute_s": ("real", "s", "Time for which the parties computed."),
+            "compute_s": (
+                "real", "s",
+                "Time for which the parties computed. Except with MQTT, it includes their sockets."),
             "core_wait_s": ("real", "s", "Time for which they waited for a core."),
             "network_s": (
                 "real", "s",
                 "The rest of the latency: links, retransmissions, TCP's handshake and an MQTT broker."),
             "retransmissions": ("integer", "", "How often a retransmission timer of UDP expired."),
+            "resumed": (
+                "integer", "",
+                "1 for a TLS handshake that resumed a session, and 0 for a full one. Empty for other schemes, and"
+                " unless the outcome is ok."),
         },
     },
     "balance": {
@@ -2627,8 +2634,8 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per period, kind of queue, node role and key, with totals over the role's nodes. Work counts"
             " as soon as its wait is known. A queue with several causes of waiting has a row for the key of each,"
-            " with all arrivals and a part of the time. Queues in which no time was spent have no row. With "
-            "--cores, each partition has its own rows."),
+            " with all arrivals and a part of the time. Queues that neither held nor dropped work have no row. "
+            "With --cores, each partition has its own rows."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -2646,11 +2653,14 @@ TABLES: dict[str, dict[str, Any]] = {
                 "sends again), delay (the propagation delay of a link, as a service time), radio (for a radio to "
                 "wake up or join its network), boot (for a board to wake up), sleep (readings of a sleeping "
                 "publisher, for their batch), connection (messages of an MQTT client, for its connection), "
-                "offline (messages in a broker, for their subscriber to connect) and scheduling (for a device's "
-                "operating system, in key verification)."),
+                "offline (messages in a broker, for their subscriber to connect), scheduling (for a device's "
+                "operating system, in key verification) and receive-buffer (of a UDP socket; it has only drops, "
+                "since the wait of its datagrams counts as cpu)."),
             "role": ("text", "", "Role of the nodes, or the name of a Wi-Fi cell."),
             "nodes": ("integer", "", "Number of nodes at which work spent time."),
-            "node": ("text", "", "The node or shared machine at which work spent the most time."),
+            "node": (
+                "text", "",
+                "The node or shared machine at which work spent the most time, or else that dropped the most."),
             "arrivals": (
                 "integer", "",
                 "Number of tasks, packets, messages or transactions, including those that did not wait, except "
@@ -2661,8 +2671,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "drops": (
                 "integer", "",
                 "Number of packets for which a switch port or a Wi-Fi device had no room, counted like arrivals, "
-                "or of items that a program's full queue refused. Dropped messages and operations are in "
-                "balance.csv and events.csv."),
+                "of datagrams for which a receive buffer had none, or of items that a program's full queue "
+                "refused. Dropped messages and operations are in balance.csv and events.csv."),
             "key": (
                 "text", "",
                 "The scenario key that relieves the queue at that node. Empty if there is none. For the kind "

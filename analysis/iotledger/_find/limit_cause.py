@@ -17,7 +17,7 @@ from .._evaluation.evaluator import among
 from .._judging import candidates
 from .._judging.advice import Advice, Experiment
 from .._judging.outcome import Outcome
-from .._subjects import failures, offline, wifi
+from .._subjects import failures, offline, waits, wifi
 from .._subjects.load import FAMILIES, FULL, Use
 from .._wording import bottleneck
 from . import limit_battery
@@ -58,6 +58,9 @@ def find(over: Trial, under: Trial | None, advice: Advice | None) -> Cause:
                 return _from_use(outcome, use)
     if advice and advice.key:
         return _from_experiment(outcome, _choose_experiment(advice))
+    overflow = waits.find_overflow(outcome.tables, outcome.point)
+    if overflow and not outcome.overload:  # no buffer holds a backlog that keeps growing
+        return Cause("queue", overflow.describe(), overflow.key)
     busiest = bottleneck.find_busiest(outcome.tables, outcome.point)
     if busiest and busiest.busy >= FULL:
         return _from_use(outcome, busiest)

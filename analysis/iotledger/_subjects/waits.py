@@ -5,10 +5,41 @@
 
 from __future__ import annotations
 
-from .subject import Subject
+from dataclasses import dataclass
+
+from .._base.text import noun
+from .load import NAMES
+from .subject import Subject, Tables
+
+RECEIVE_BUFFER = "receive-buffer"  # the kind that holds nothing back, and only drops
 
 
 class Waits(Subject):
     """The totals of all queues in each period."""
 
     name = "waits"
+
+
+@dataclass(frozen=True)
+class Overflow:
+    """The datagrams for which the receive buffers of a role had no room, in all runs of a point."""
+
+    node: str  # that dropped the most
+    drops: int
+    key: str  # that enlarges the buffer
+
+    def describe(self) -> str:
+        """Return the buffer, its drops and its key as a noun phrase."""
+        name = NAMES[RECEIVE_BUFFER].format(self.node)
+        return f"{name} ({self.drops:,} {noun(self.drops, 'datagrams')} dropped; see {self.key})"
+
+
+def find_overflow(tables: Tables, point: int) -> Overflow | None:
+    """Return the overflow of the role that dropped the most datagrams, if any did."""
+    rows = tables.waits
+    rows = rows[(rows["point"] == point) & (rows["kind"] == RECEIVE_BUFFER)]
+    if rows.empty:
+        return None
+    rows = rows[rows["role"] == rows.groupby("role")["drops"].sum().idxmax()]
+    most = rows.iloc[rows["drops"].argmax()]
+    return Overflow(most["node"], int(rows["drops"].sum()), most["key"])

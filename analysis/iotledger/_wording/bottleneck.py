@@ -16,7 +16,7 @@ from .._judging import advice as advice_file
 from .._judging import experiments
 from .._judging.advice import Advice, Experiment, Measurement
 from .._judging.judgment import Judgment
-from .._subjects import chaincode_times, load
+from .._subjects import chaincode_times, load, waits
 from .._subjects.load import Use
 from .._subjects.tables import Tables
 from .answer_sentences import Places
@@ -50,17 +50,21 @@ def describe(
     """Return the stored advice, or else the facts of the first point that fails or is overloaded.
 
     Without such a point, they are of the slowest point, and of the busiest if it is near a limit.
+    A receive buffer that dropped datagrams is named in any case.
     """
     advice = advice_file.load(tables.folder)
     if advice and advice.point in tables.runs:
-        return Line(_describe_stored(advice, tables, judgments, places), True, advice)
+        overflow = _describe_overflow(tables, advice.point, places)
+        stored = _describe_stored(advice, tables, judgments, places)
+        return Line(_join([overflow, stored]), True, advice)
     troubled = experiments.find_troubled(judgments)
     point = troubled or experiments.find_slowest(tables, heading)
     stage = _find_stage(tables, point)
     uses = {number: use for number in tables.runs if (use := find_busiest(tables, number))}
     busiest = max(uses, key=lambda number: uses[number].busy) if uses else point
     is_near_limit = busiest in uses and uses[busiest].busy >= NEAR
-    if not (troubled or is_near_limit or (stage and stage.share > 0.5)):
+    overflow = _describe_overflow(tables, point, places)
+    if not (troubled or overflow or is_near_limit or (stage and stage.share > 0.5)):
         text = _at(places, busiest, _describe_busiest(uses[busiest])) if uses else ""
         return Line(text and f"none; {text}", False)
     said = [_at(places, point, _describe_point(tables, point, judgments))]
@@ -69,11 +73,29 @@ def describe(
             _at(places, point, stage.text if stage else ""),
             _at(places, busiest, _describe_busiest(uses[busiest])),
         ]
-    if not any(said):
+    if not (overflow or any(said)):
         return Line("", False)
     has_real_programs = "guests" in tables or chaincode_times.table_of(tables.folder)
-    first, *others = filter(None, [*said, TRY_ONE_KEY if has_real_programs else TRY_KEYS])
-    return Line(". ".join([first, *map(_capitalize, others)]), True)
+    return Line(_join([overflow, *said, TRY_ONE_KEY if has_real_programs else TRY_KEYS]), True)
+
+
+def _join(sentences: Sequence[str]) -> str:
+    first, *others = filter(None, sentences)
+    return ". ".join([first, *map(_capitalize, others)])
+
+
+def _describe_overflow(tables: Tables, point: int, places: Places) -> str:
+    """Return the receive buffer that overflowed at a point, or else where most was dropped."""
+    overflows = {
+        number: overflow
+        for number in tables.runs
+        if (overflow := waits.find_overflow(tables, number))
+    }
+    if not overflows:
+        return ""
+    if point not in overflows:
+        point = max(overflows, key=lambda number: overflows[number].drops)
+    return _at(places, point, overflows[point].describe())
 
 
 def _at(places: Places, point: int, text: str) -> str:

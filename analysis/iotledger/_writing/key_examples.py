@@ -59,6 +59,8 @@ WRITTEN = {
     "tcp": "{ sendBuffer: 32KB }",
     "tcp.sendBuffer": "32KB",
     "tcp.receiveBuffer": "32KB",
+    "udp.receiveBuffer": "4MB",
+    "udp.maxDatagramSize": "1200B",
     "power": "{ idle: 2W, busy: 5W }",
     "power.idle": "2W",
     "power.busy": "5W",

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from . import known_capacities
-from .known_capacities import HEADERS, SYNCS_OF_BLOCK, Family, Keys, Load
+from .known_capacities import HEADERS, SOCKETS, SYNCS_OF_BLOCK, Family, Keys, Load
 
 WRITTEN_LOADS = (0.03, 10.0)  # the range of the written rate, as multiples of the capacity
 WRITTEN_OPERATIONS = 1500  # at most, so that the run as written is short
@@ -132,7 +132,7 @@ def _authentication(transport: str, generator: random.Random, load: Load) -> Key
     """The server's cores compute in each of up to three round trips. Devices may give up."""
     devices, cores = generator.randint(20, 500), generator.randint(1, 4)
     trips = generator.randint(1, 3)
-    time = _seconds(cores / load.capacity / trips)
+    time = known_capacities.find_step_time(load, cores, trips, transport)
     trip = [
         {"from": "sensor", "to": "server", "size": "100B"},
         {"from": "server", "time": time, "to": "sensor", "size": "60B"},
@@ -145,7 +145,7 @@ def _authentication(transport: str, generator: random.Random, load: Load) -> Key
         "duration": _seconds(load.seconds),
         **_arrivals(load, devices),
     }
-    return {"hosts.server.cores": cores, "authentication": section}
+    return {"hosts.server": {"cores": cores, "operations": SOCKETS}, "authentication": section}
 
 
 def _fabric_blocks(generator: random.Random, load: Load) -> Keys:

@@ -19,6 +19,9 @@ BURSTS = (20, 200)  # that begin in a run, on average
 NONE, FAULT, LINK_ERRORS, CONFLICTS = "none", "fault", "link errors", "conflicts"
 HEADERS = 1.08  # the bytes on a link for each byte of a payload of several packets
 SYNCS_OF_BLOCK = 4  # the synchronous writes with which a peer commits a block
+SOCKET_CALL = 10e-6  # [s] of a read or a write on an authentication server
+SOCKETS = dict.fromkeys(("socket-read", "socket-write"), f"{SOCKET_CALL:.6f}s")
+CALLS_OF_CONNECTION = 10  # the reads and writes that a TCP connection costs as much as
 
 Keys = dict[str, Any]
 
@@ -245,21 +248,32 @@ def _fabric_calls(generator: random.Random, load: Load) -> Keys:
     return _ledger(load, BatchTimeout=timeout, limits={"gatewayService": calls})
 
 
+def find_step_time(load: Load, cores: int, trips: int, transport: str) -> str:
+    """Return the time of a server's step that, with `SOCKETS`, gives it the load's capacity."""
+    calls = 2 * trips + (CALLS_OF_CONNECTION if transport == "tcp" else 0)
+    return _seconds((cores / load.capacity - calls * SOCKET_CALL) / trips)
+
+
 def _authentication(generator: random.Random, load: Load, devices: int, **keys: Any) -> Keys:
     """The server's cores need a given time for each request."""
     cores = generator.randint(1, 3)
+    transport = generator.choice(["udp", "tcp"])
+    time = find_step_time(load, cores, 1, transport)
     steps = [
         {"from": "sensor", "to": "server", "size": "100B"},
-        {"from": "server", "time": _seconds(cores / load.capacity), "to": "sensor", "size": "60B"},
+        {"from": "server", "time": time, "to": "sensor", "size": "60B"},
     ]
     section = {
         "parties": {"sensor": devices, "server": 1},
         "schemes": {"ours": steps},
-        "transport": generator.choice(["udp", "tcp"]),
+        "transport": transport,
         "timeout": generator.choice(["3s", "30s"]),
         "duration": _seconds(load.seconds),
     }
-    return {"hosts.server.cores": cores, "authentication": section | keys}
+    return {
+        "hosts.server": {"cores": cores, "operations": SOCKETS},
+        "authentication": section | keys,
+    }
 
 
 def _authentication_server(generator: random.Random, load: Load) -> Keys:

@@ -206,6 +206,26 @@ TEST_F(HelperResults, AnUnusedCostAndALengthWithoutAUnitHaveWarnings)
     EXPECT_EQ(CountLines("iot-ledger-run.json", {"did you mean 'ec-p256-multiply'"}), 1);
 }
 
+TEST_F(HelperResults, AServerPaysForItsSocketAndDropsWhatItsBufferCannotHold)
+{
+    AuthenticationHelper helper(AuthenticationScheme({
+        {"device", {}, "server", 640},
+        {"server", {}, "device", 640},
+    }));
+    helper.SetCost("server", "socket-read", MilliSeconds(300));
+    helper.SetAttribute("ReceiveBuffer", UintegerValue(832)); // for one datagram
+    helper.SetAttribute("Retransmissions", UintegerValue(0));
+    helper.SetAttribute("Interval", TimeValue(MilliSeconds(50)));
+    helper.SetAttribute("MaxCount", UintegerValue(5));
+    helper.Install({{"device", lan.nodes.Get(0)}, {"server", lan.nodes.Get(1)}});
+
+    RunFor(Seconds(40));
+
+    EXPECT_EQ(CountLines("authentications.csv", {",ok,"}), 2); // one is read, and one waits
+    EXPECT_EQ(CountLines("authentications.csv", {",no answer,"}), 3);
+    EXPECT_EQ(CountLines("charges.csv", {"server", "socket-write"}), 1);
+}
+
 TEST_F(HelperResults, WhatAPublisherDropsIsLostAtOnce)
 {
     MqttBrokerHelper().Install(lan.nodes.Get(0)).Stop(Seconds(6.5));

@@ -13,6 +13,11 @@ from .draw import Draw
 PARTIES = ("tag", "reader", "cloud", "authority")
 OPERATIONS = ("sha-256", "hmac-sha-256", "ec-p256-multiply", "ed25519-sign", "sha-256(1KB)", "puf")
 SIZES = ("32bit", "161bit", "80B", "1500B", "20KB")
+UDP_KEYS = {
+    "receiveBuffer": ("1B", "4KB", "4MB"),
+    "maxDatagramSize": ("64B", "1200B", "9000B"),
+    "retransmissionJitter": ("1ms", "500ms"),
+}
 STAGES = ("compute_s", "core_wait_s", "network_s")
 OUTCOMES = {"ok", "no answer", "timeout", "disconnected", "device down", "in-flight"}
 
@@ -34,6 +39,9 @@ class AuthenticationDraw(Draw):
             "authentication.interval": f"{round(1000 * duration / source.uniform(1, 20))}ms",
             "authentication.transport": source.choice(("udp", "udp", "tcp", "mqtt")),
         }
+        for key, choices in UDP_KEYS.items():
+            if base["authentication.transport"] == "udp" and self.chance(0.3):
+                base[f"authentication.udp.{key}"] = source.choice(choices)
         if self.chance(0.2):
             base["authentication.scheme"] = "tls"
         if self.chance(0.2):
