@@ -202,7 +202,9 @@ def test_devices_that_start_at_once_queue_for_the_cores():
 
 @pytest.mark.parametrize("transport", ["udp", "tcp", "mqtt"])
 def test_a_server_beyond_its_capacity_is_overloaded_and_serves_at_it(transport):
-    result = run(exchange("10ms"), 200, duration="10s", transport=transport)
+    keys = {"authentication.udp.receiveBuffer": "4MB"} if transport == "udp" else {}
+
+    result = run(exchange("10ms"), 200, keys, duration="10s", transport=transport)
 
     assert result.answer.overloaded
     assert result.answer.figures[1].values[1] == pytest.approx(100, rel=0.02)

@@ -93,7 +93,9 @@ def test_precision_judges_a_storm_by_its_latency(quick):
 @pytest.mark.long
 def test_find_gives_the_storm_that_the_latency_allows():
     """The p95 latency is 0.95 × (n × 10 ms − 1 s), which is 3 s for 416 sensors."""
-    limit = il.find(storm(), "authentication.parties.sensor", "p95 latency < 3s", jobs=1)
+    scenario = {**storm(), "authentication.udp.receiveBuffer": "4MB"}
+
+    limit = il.find(scenario, "authentication.parties.sensor", "p95 latency < 3s", jobs=1)
 
     assert limit.value == pytest.approx(416, rel=0.05)
 
