@@ -95,6 +95,11 @@ ChargeTable::ReadProfile(const std::string& nameOrPath)
         {
             profile->second[operation][0] = ReadSubstitute(*rows, name);
         }
+        else if (IsTlsRemainder(operation) && m_costs.at(nameOrPath).Has(operation))
+        {
+            // Its estimate is a multiple of public-key costs, and as unknown as they are.
+            profile->second[operation] = profile->second[CryptoOperation::X25519_DERIVE];
+        }
     }
 }
 

@@ -29,6 +29,7 @@
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
 #include "ns3/timeout-waits.h"
+#include "ns3/value-takers.h"
 #include "ns3/wait-recorder.h"
 
 #include <algorithm>
@@ -51,6 +52,21 @@ GetPartMakers()
 {
     static std::map<std::string, void (*)(Simulation&)> makers;
     return makers;
+}
+
+/// @return whether nodes of a @p host compute operations by name. If none do, the scenario's check
+/// has warned of the host's given costs.
+bool
+TakesGivenCosts(const ScenarioPoint& point,
+                const NetworkDescription& network,
+                const HostPlacement& host)
+{
+    const ValueTakers takers(point, network);
+    const auto computes = [&](const NodeDescription& nodes) {
+        const auto& use = takers.GetUse().Get(nodes);
+        return nodes.host->name == host.name && (use.runsProgram || !use.operations.empty());
+    };
+    return std::any_of(network.GetGroups().begin(), network.GetGroups().end(), computes);
 }
 
 } // namespace
@@ -365,15 +381,12 @@ Simulation::Finish()
     {
         statistics.diagnostics.push_back(std::move(warning));
     }
-    // Without these sections nothing takes a given time, and the scenario's check has said so.
-    if (m_network.scenario.Has("authentication") || m_network.scenario.Has("devices"))
+    for (const auto& host : m_network.scenario.Get<NetworkSettings>().hosts)
     {
-        for (const auto& host : m_network.scenario.Get<NetworkSettings>().hosts)
+        auto warning = m_charges->FindIgnoredCosts(host.name, host.operations);
+        if (warning && TakesGivenCosts(m_network.scenario, *m_network.description, host))
         {
-            if (auto warning = m_charges->FindIgnoredCosts(host.name, host.operations))
-            {
-                statistics.diagnostics.push_back(std::move(*warning));
-            }
+            statistics.diagnostics.push_back(std::move(*warning));
         }
     }
     AppendRunWarnings(statistics.diagnostics, m_network.omissions->Finish());

@@ -86,15 +86,17 @@ def test_an_esp32_has_the_public_key_times_of_one_benchmark():
 
 
 @pytest.mark.parametrize(
-    "board, source", [("esp32", r"\[bench\]"), ("raspberry-pi-4", r"lelegard/.*OpenSSL 3\.[4-6]")]
+    "board, source",
+    [("esp32", r"\[bench\]"), ("raspberry-pi-4", r"lelegard/.*OpenSSL 3\.[4-6]|\[speed\]")],
 )
-def test_measured_public_key_times_of_a_board_have_one_source(board, source):
+def test_measured_public_key_times_of_a_board_name_their_source_and_library(board, source):
     rows = [
         row.get(2048, row)
         for name, row in read(board)["operations"].items()
         if not name.startswith(("aes", "sha", "hmac", "socket"))
     ]
     assert all(re.search(source, row["source"]) for row in rows if not row.get("estimated"))
+    assert all("library" in row for row in rows)
 
 
 @pytest.mark.parametrize(

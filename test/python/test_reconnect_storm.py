@@ -194,15 +194,13 @@ def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
         ("ecdsa-p256", "cpu"),
         ("ecdsa-p256", "left"),
         ("ecdsa-p256 with tickets", "cpu"),
+        ("rsa-2048", "cpu"),
+        ("rsa-2048", "left"),
         ("rsa-2048 with tickets", "cpu"),
         ("ecdsa-p256", "last"),
         ("rsa-2048", "last"),
     ]:
         assert rows[key].holds, rows[key]
-    # By this much the profile's machine is slower.
-    slower = SIGNATURE - storm.read_recorded()["median"]["rsa-2048", "sign"]
-    for row in (rows["rsa-2048", "cpu"], rows["rsa-2048", "left"]):
-        assert row.simulated - slower == pytest.approx(row.published, rel=storm.LIMIT_PERCENT / 100)
 
 
 def test_every_remedy_runs_and_persistent_sessions_lose_no_reading(tmp_path):

@@ -9,15 +9,17 @@ storm-mosquitto.csv holds what tools/record_storm.py measured.
 
 from __future__ import annotations
 
+import statistics
 from pathlib import Path
 from typing import IO, Any, Mapping
 
 import pandas as pd
 
 from .._base import text
-from .._base.places import SCENARIOS
+from .._base.places import PROFILES, SCENARIOS
 from .._base.points import Point
 from .._base.progress import for_stream
+from .._calibrate.host_costs import HostCosts, Operation
 from .._results.merge import write_text
 from .._runs import single, sweeps
 from .._runs.scenario import Scenario
@@ -136,12 +138,28 @@ def read_recorded() -> pd.DataFrame:
     return pd.read_csv(RECORDED, comment="#", index_col=["connection", "quantity"])
 
 
+def find_speed() -> float:
+    """Return the speed of the recording's machine, relative to the default host profile.
+
+    It follows from the recorded signatures, which are not among the compared figures.
+    """
+    server = HostCosts(PROFILES / "x86-server.yaml")
+    measured = read_recorded()["median"]
+    signatures = {
+        "ecdsa-p256": Operation("ecdsa-p256-sign"),
+        "rsa-2048": Operation("rsa-oaep-decrypt", 2048),
+    }
+    ratios = [server.mean(row) / measured[name, "sign"] for name, row in signatures.items()]
+    return statistics.geometric_mean(ratios)
+
+
 def compare() -> list[Comparison]:
     """The broker's CPU time for each kind of connection, and the course of its storms."""
     measured = read_recorded()["median"]
+    machine = {"hosts.broker.speed": round(find_speed(), 2)}
     rows = []
     for connection in measured.index.unique(0):
-        scenario = on_loopback(connection)
+        scenario = changed(on_loopback(connection), machine)
         found = {"cpu": simulate_cpu(scenario)}
         if (connection, "left") in measured:
             found["left"] = simulate_cpu(scenario, leaves=True)
