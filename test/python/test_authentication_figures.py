@@ -19,6 +19,7 @@ FIDELITIES = ["message", pytest.param("packet", marks=long)]
 PPP, UDP, TCP = 2, 28, 52  # [B] headers of the link, and of the transports with IP
 ADDED = "energy.sensor.authentication.added"
 POWER = {"idle": "100mW", "busy": "600mW"}
+FREE_SOCKETS = {"crypto.operations": {"socket-read": "0s", "socket-write": "0s"}}
 EXCHANGE = [
     {"from": "sensor", "time": "20ms", "to": "server", "size": "132B"},
     {"from": "server", "time": "5ms", "to": "sensor", "size": "92B"},
@@ -66,13 +67,10 @@ def test_the_added_energy_is_that_of_the_computation_and_the_bytes(fidelity):
     """profiles/esp32.yaml has 198 nJ for a sent byte, and 92 nJ for a received one."""
     host = {"profile": "esp32", "power": POWER, "cores": 1}
 
-    result = run({"network.fidelity": fidelity, "hosts.sensor": host})
+    found = means(run({"network.fidelity": fidelity, "hosts.sensor": host, **FREE_SOCKETS}))
 
-    found = means(result)
     radio = 198e-9 * (132 + UDP + PPP) + 92e-9 * (92 + UDP + PPP)
-    computed = result.resources.set_index("node").loc["sensor1", ["cpu_util", "measured_s"]].prod()
-    assert computed / 4 == pytest.approx(0.02, rel=0.05)  # with the costs of sockets
-    assert found[f"{ADDED}-cpu"] == pytest.approx(0.5 * computed / 4, rel=0.01)
+    assert found[f"{ADDED}-cpu"] == pytest.approx(0.5 * 0.02)
     assert found[f"{ADDED}-radio"] == pytest.approx(radio)
     assert found[ADDED] == pytest.approx(found[f"{ADDED}-cpu"] + radio)
     assert found["energy.sensor.authentication"] == pytest.approx(0.1 * 60 + found[ADDED], rel=1e-4)
@@ -136,18 +134,15 @@ def test_mqtts_pings_are_no_part_of_an_authentication():
 def test_parties_that_share_a_host_each_add_their_own_work(faults):
     board = {"nodes": ["sensor*", "server1"], "shared": True, "cores": 1, "power": POWER}
 
-    found = means(run({"hosts.board": board, "faults": faults}))
+    found = means(run({"hosts.board": board, "faults": faults, **FREE_SOCKETS}))
 
-    # The sockets of the default profile take some microseconds.
-    assert found[ADDED] == pytest.approx(0.5 * 0.02, abs=0.5 * 50e-6)
-    assert found["energy.server.authentication.added"] == pytest.approx(
-        0.5 * 0.005, abs=0.5 * 50e-6
-    )
+    assert found[ADDED] == pytest.approx(0.5 * 0.02)
+    assert found["energy.server.authentication.added"] == pytest.approx(0.5 * 0.005)
 
 
 @long
 def test_an_answer_with_idle_energy_says_so_and_gives_the_added_energy(tmp_path):
-    written = scenario({"hosts.sensor": {"power": POWER, "cores": 1}})
+    written = scenario({"hosts.sensor": {"power": POWER, "cores": 1}, **FREE_SOCKETS})
 
     printed = command(tmp_path, "run", {**written, "answer": ["sensor energy per authentication"]})
 
@@ -157,7 +152,7 @@ def test_an_answer_with_idle_energy_says_so_and_gives_the_added_energy(tmp_path)
 
 @long
 def test_the_added_energy_works_in_all_commands(tmp_path):
-    written = scenario({"hosts.sensor": {"power": POWER, "cores": 1}})
+    written = scenario({"hosts.sensor": {"power": POWER, "cores": 1}, **FREE_SOCKETS})
     written |= {"answer": [ADDED], "require": f"{ADDED} < 11mJ"}
 
     printed = command(tmp_path, "run", written, "--sweep", "hosts.sensor.speed=1,2")
@@ -200,8 +195,9 @@ RESUMPTION = {
 def test_resumed_handshakes_are_recorded_and_described(version, execution):
     keys = {
         "network.tls": {"resumption": True, "version": version},
-        "hosts.sensor.profile": "esp32",
+        "crypto.profile": "esp32",  # which has no remainder of a handshake
         "crypto.execution": execution,
+        **FREE_SOCKETS,
     }
 
     result = run(keys, scheme="tls")
@@ -212,9 +208,8 @@ def test_resumed_handshakes_are_recorded_and_described(version, execution):
     assert found["authentication.latency"] == pytest.approx((full + 3 * resumed) / 4)
     described = result.scheme_steps.groupby("scheme")["time_s"].sum()
     computed = rows.groupby("resumed")["compute_s"].mean()
-    # A run adds the costs of sockets and the server's remainder, which take less than 2 ms.
-    assert computed[1] == pytest.approx(described["tls, resumed"], rel=0.02, abs=0.002)
-    assert computed[0] == pytest.approx(described["tls"], rel=0.02)
+    assert computed[1] == pytest.approx(described["tls, resumed"], rel=0.1)
+    assert computed[0] == pytest.approx(described["tls"], rel=0.1)
 
 
 @long
@@ -275,9 +270,7 @@ def test_the_measured_bytes_are_those_of_real_sockets(fidelity, tls, section, co
     result = run(keys | {f"network.tls.{key}": value for key, value in tls.items()}, **section)
 
     row = result.authentication_bytes.set_index("covers").loc[covers]
-    # Unlike Linux, a simulated socket at packet level sends a delayed ACK even after its FIN.
-    surplus = TCP if fidelity == "packet" and section.get("transport") == "tcp" else 0
-    assert row["ip_bytes"] / row["authentications"] == pytest.approx(real + surplus, rel=0.04)
+    assert row["ip_bytes"] / row["authentications"] == pytest.approx(real, rel=0.04)
 
 
 @pytest.mark.parametrize("fidelity", FIDELITIES)

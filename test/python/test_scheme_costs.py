@@ -84,8 +84,13 @@ def test_check_prints_the_tables_of_the_run(study):
 
     checked, _, code = call("check", "study.yaml", cwd=out.parent)
 
-    tables = printed[printed.index("Computation costs") : printed.index("results:")]
-    assert code == 0 and tables in checked and "3,072" in tables
+    computation, communication = printed[printed.index("Computation costs") :].split(
+        "Communication"
+    )
+    assert code == 0 and computation in checked and "3,072" in communication
+    # Only a run has the last column, with the measured bytes.
+    rows = re.findall(r"(│.*│)[^│\n]*│\n", communication)
+    assert len(rows) == 4 and all(f"{row}\n" in checked for row in rows)
     assert "opening a TCP connection only for tls" in " ".join(checked.split())
     assert "opening a TCP connection only for tls" in " ".join(printed.split())
 
