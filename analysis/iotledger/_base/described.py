@@ -22,15 +22,15 @@ ATTACKS = (  # those that are attacks
 
 TEXTS = (  # columns that are text in every table that has them
     "Name", "application", "arguments", "attributes", "broker", "cause", "cause_code", "cell", "chaincode",
-    "changed_in", "channel", "client", "collection", "detail", "difference", "digest", "end", "error", "event",
-    "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile", "index",
-    "key", "kind", "leader", "link", "link_entries", "link_profile", "load", "meaning", "message", "names", "namespace",
-    "nat_action", "node", "object_type", "operation", "orderer", "organization", "origin", "other_peer", "other_value",
-    "outcome", "party", "pattern", "payload", "peer", "policy", "profile", "property", "protocol", "provider",
-    "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round", "scheme", "section",
-    "server", "service", "site", "source", "standard", "stream", "subscriber", "target", "text", "tier", "to",
-    "top_node", "topic", "topology", "transport", "type", "unit", "unknown", "use", "validation", "varied", "viewer",
-    "violation",
+    "changed_in", "channel", "client", "collection", "covers", "detail", "difference", "digest", "end", "error",
+    "event", "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile",
+    "index", "key", "kind", "leader", "library", "link", "link_entries", "link_profile", "load", "meaning", "message",
+    "names", "namespace", "nat_action", "node", "object_type", "operation", "orderer", "organization", "origin",
+    "other_peer", "other_value", "outcome", "party", "pattern", "payload", "peer", "policy", "profile", "property",
+    "protocol", "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "resumes", "role",
+    "roles", "round", "scheme", "section", "server", "service", "site", "source", "standard", "stream", "subscriber",
+    "target", "text", "tier", "to", "top_node", "topic", "topology", "transport", "type", "unit", "unknown", "use",
+    "validation", "varied", "viewer", "violation",
 )
 
 SECRET_KEYS = (  # keys whose values are never shown
@@ -306,6 +306,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "authentication.udp": {"relief": "fields"},
     "authentication.udp.retransmissionTimeout": {"relief": "halve"},
     "authentication.udp.retransmissions": {"relief": "double"},
+    "authentication.udp.receiveBuffer": {"relief": "double"},
     "authentication.arrivals": {"load": "unordered"},
     "authentication.interval": {"load": "lower"},
     "authentication.jitter": {"load": "unordered"},
@@ -1098,6 +1099,48 @@ TABLES: dict[str, dict[str, Any]] = {
                 "earlier calls."),
         },
     },
+    "authentication_bytes": {
+        "row": "One row per run with the IP bytes of its authentications, and two more if TLS resumed a session.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "scheme": ("text", "", "Name of the scheme in scheme_steps.csv."),
+            "covers": (
+                "text", "",
+                "all (every authentication, even if it failed); or full or resumed (the successful handshakes of "
+                "that kind during which their device had no other in flight)."),
+            "authentications": ("integer", "", "Their number."),
+            "ip_bytes": (
+                "integer", "B",
+                "Size of the IP packets that the parties sent for them until the run ended, and with MQTT also of"
+                " those that the broker sent to the parties. TCP's own segments, session tickets, lost packets "
+                "and retransmissions count. The setup before a node's first authentication does not, nor do "
+                "MQTT's pings and reconnections between authentications."),
+        },
+    },
+    "authentication_energy": {
+        "row": (
+            "One row per party, with the energy that the run's authentications added to what its nodes use "
+            "without them. The setup before a node's first authentication does not count, nor do MQTT's pings and"
+            " reconnections between authentications."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "party": ("text", "", "Name of the party."),
+            "nodes": ("integer", "", "Number of its nodes."),
+            "authentications": ("integer", "", "Number of all authentications of the run, even if they failed."),
+            "busy_j": (
+                "real", "J",
+                "Energy of the nodes' own CPU time, above the idle power. Other programs on a shared host do not "
+                "count. Empty if no host of the party has power figures."),
+            "radio_j": (
+                "real", "J",
+                "Energy of the bytes, of wake-ups, and of the time for which the radios were active or awake, "
+                "less the listening that they would have done anyway. The time until a radio sleeps again counts,"
+                " even after the run's end. Empty if it is unknown."),
+            "added_j": ("real", "J", "Sum of busy_j and radio_j. Empty unless busy_j is known."),
+        },
+    },
     "authentications": {
         "row": (
             "One row per authentication. The three stages (compute_s, core_wait_s and network_s) are those of its"
@@ -1118,7 +1161,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "ok; no answer (over UDP, it timed out while no party was working on it); timeout (it timed out "
                 "otherwise); disconnected (a connection of its own was refused or broken off); device down (the "
                 "node of its first step had crashed); or in-flight (it had not ended at the end of the run)."),
-            "compute_s": ("real", "s", "Time for which the parties computed."),
+            "compute_s": (
+                "real", "s",
+                "Time for which the parties computed. Except with MQTT, it includes their sockets."),
             "core_wait_s": ("real", "s", "Time for which they waited for a core."),
             "network_s": (
                 "real", "s",
@@ -2388,12 +2433,17 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Where the cost comes from: measured, published or estimated for the profile, or given by the "
                 "scenario."),
             "profile": ("text", "", "Name of the host's profile."),
+            "library": (
+                "text", "",
+                "For a public-key operation, the library whose cost the profile has. Empty for other operations, "
+                "and for a given time."),
         },
     },
     "scheme_steps": {
         "row": (
             "One row per step of each of authentication.schemes, and of tls if the run simulates it. A step of "
-            "tls is a flight of a full handshake."),
+            "tls is a flight of a full handshake. With network.tls.resumption, the scheme 'tls, resumed' has the "
+            "flights of a resumed one."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -2412,7 +2462,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "opens_connection": (
                 "integer", "",
                 "1 if the scheme's latency includes opening a TCP connection, and otherwise 0."),
-            "simulated": ("integer", "", "1 if the run simulates this scheme, and otherwise 0."),
+            "simulated": ("integer", "", "1 for the scheme that authentication.scheme selects, and otherwise 0."),
+            "resumes": ("text", "", "For a resumed handshake, the scheme of the full one. Otherwise empty."),
         },
     },
     "state": {
@@ -2636,8 +2687,8 @@ TABLES: dict[str, dict[str, Any]] = {
         "row": (
             "One row per period, kind of queue, node role and key, with totals over the role's nodes. Work counts"
             " as soon as its wait is known. A queue with several causes of waiting has a row for the key of each,"
-            " with all arrivals and a part of the time. Queues in which no time was spent have no row. With "
-            "--cores, each partition has its own rows."),
+            " with all arrivals and a part of the time. Queues that neither held nor dropped work have no row. "
+            "With --cores, each partition has its own rows."),
         "join": "by-time",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -2655,11 +2706,14 @@ TABLES: dict[str, dict[str, Any]] = {
                 "sends again), delay (the propagation delay of a link, as a service time), radio (for a radio to "
                 "wake up or join its network), boot (for a board to wake up), sleep (readings of a sleeping "
                 "publisher, for their batch), connection (messages of an MQTT client, for its connection), "
-                "offline (messages in a broker, for their subscriber to connect) and scheduling (for a device's "
-                "operating system, in key verification)."),
+                "offline (messages in a broker, for their subscriber to connect), scheduling (for a device's "
+                "operating system, in key verification) and receive-buffer (of a UDP socket; it has only drops, "
+                "since the wait of its datagrams counts as cpu)."),
             "role": ("text", "", "Role of the nodes, or the name of a Wi-Fi cell."),
             "nodes": ("integer", "", "Number of nodes at which work spent time."),
-            "node": ("text", "", "The node or shared machine at which work spent the most time."),
+            "node": (
+                "text", "",
+                "The node or shared machine at which work spent the most time, or else that dropped the most."),
             "arrivals": (
                 "integer", "",
                 "Number of tasks, packets, messages or transactions, including those that did not wait, except "
@@ -2670,8 +2724,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "drops": (
                 "integer", "",
                 "Number of packets for which a switch port or a Wi-Fi device had no room, counted like arrivals, "
-                "or of items that a program's full queue refused. Dropped messages and operations are in "
-                "balance.csv and events.csv."),
+                "of datagrams for which a receive buffer had none, or of items that a program's full queue "
+                "refused. Dropped messages and operations are in balance.csv and events.csv."),
             "key": (
                 "text", "",
                 "The scenario key that relieves the queue at that node. Empty if there is none. For the kind "
