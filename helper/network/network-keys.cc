@@ -316,7 +316,8 @@ DescribeNetwork()
         Structure("hosts.*.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
             "CPU times of operations by name, for authentication schemes, their rival tls, and "
             "node.compute in device programs. They add to those of the host's profile, or override "
-            "them. Other TLS connections, key verification and the ledger always use the profile.")
+            "them. The names socket-read and socket-write give the time of a party's sockets. "
+            "Other TLS connections, key verification and the ledger always use the profile.")
             .Optional().AsCost("given time of an operation").Needs(ComputedOperation())
             .Needs(NoOtherCost()),
         Attribute("hosts.*.cores", "Host", "Cores").AsSetting("number of cores", ifParallel)

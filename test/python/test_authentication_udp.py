@@ -196,9 +196,24 @@ def test_advice_and_find_name_the_buffer():
     assert limit.value == pytest.approx(257, rel=0.05) and BUFFER in str(limit)
 
 
-@pytest.mark.parametrize("rate, is_overloaded", [(700, False), (1500, True)])
-def test_a_server_that_keeps_dropping_is_overloaded(rate, is_overloaded):
-    result = run(exchange("1ms"), rate, interval="1s", duration="10s", arrivals="poisson")
+@pytest.mark.parametrize("retransmissions", [0, pytest.param(4, marks=long)])
+def test_storms_that_overflow_the_buffer_of_an_idle_server_are_no_overload(retransmissions):
+    section = {"interval": "5s", "duration": "30s", "startSpread": "0s"}
+
+    result = run(exchange("50us"), 2000, udp={"retransmissions": retransmissions}, **section)
+
+    assert share_failures(result) > 0.25 and not result.answer.overloaded
+
+
+@long
+@pytest.mark.parametrize("retransmissions", [0, 4])
+@pytest.mark.parametrize("faults", [[], [{"type": "freeze", "node": "sensor1", "at": "14s"}]])
+@pytest.mark.parametrize("rate, is_overloaded", [(140, False), (300, True)])
+def test_a_server_that_keeps_dropping_is_overloaded(rate, is_overloaded, faults, retransmissions):
+    section = {"interval": "1s", "duration": "15s", "arrivals": "poisson"}
+    udp = {"retransmissions": retransmissions}
+
+    result = run(exchange("5ms"), rate, {"faults": faults}, udp=udp, **section)
 
     assert bool(result.answer.overloaded) == is_overloaded == (count_drops(result) > 0)
 

@@ -24,6 +24,7 @@ from . import authentication_usage, course, scheme_costs, slowest
 from .outcomes import Activity
 from .scheme_costs import OPERATIONS, STEPS, CostTable, Schemes
 from .subject import Tables, once
+from .waits import RECEIVE_BUFFER
 
 SECTION = "authentication"
 NO_ANSWER = "no answer"  # the outcome after the loss of datagrams
@@ -52,11 +53,18 @@ class Authentications(Activity):
     work = "authentication"
 
     def is_dropped(self, tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
-        """Mark those that got no answer in a run in which a full queue dropped packets."""
-        drops = tables.waits[tables.waits["drops"] > 0]
-        runs = pd.MultiIndex.from_frame(rows[["point", "run"]])
-        has_drops = runs.isin(list(zip(drops["point"], drops["run"])))
-        return (rows["outcome"] == NO_ANSWER) & has_drops
+        """Mark those that got no answer in a run in which a link's full queue dropped packets."""
+        return _has_no_answer_after(tables.waits[tables.waits["kind"] != RECEIVE_BUFFER], rows)
+
+    def is_timed_out(self, tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
+        """Also mark those that got no answer in a run in which a receive buffer overflowed.
+
+        A burst can fill the buffer of a nearly idle server. So its drops, like timeouts, show
+        overload only where the queue for the cores stands.
+        """
+        buffers = tables.waits[tables.waits["kind"] == RECEIVE_BUFFER]
+        is_late: pd.Series[bool] = super().is_timed_out(tables, rows)
+        return is_late | _has_no_answer_after(buffers, rows)
 
     def reasons(self, events: pd.DataFrame) -> Counter[str]:
         """Count the possible reasons, among them the limit that ended the authentications."""
@@ -135,6 +143,14 @@ class Authentications(Activity):
         yield from slowest.show(tables, self, tables.rows(self))
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["node"])
+
+
+def _has_no_answer_after(queues: pd.DataFrame, rows: pd.DataFrame) -> pd.Series[bool]:
+    """Mark the authentications without an answer in the runs in which some queues had drops."""
+    drops = queues[queues["drops"] > 0]
+    runs = pd.MultiIndex.from_frame(rows[["point", "run"]])
+    has_drops = runs.isin(list(zip(drops["point"], drops["run"])))
+    return (rows["outcome"] == NO_ANSWER) & has_drops
 
 
 def print_costs(table: CostTable) -> None:

@@ -43,7 +43,7 @@ class DeviceOperations(Activity):
     def is_dropped(self, tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
         return pd.Series(False, rows.index)
 
-    def is_timed_out(self, rows: pd.DataFrame) -> pd.Series[bool]:
+    def is_timed_out(self, tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
         return rows["outcome"] == "timeout"
 
     def has_failed(self, ends: pd.DataFrame) -> pd.Series[bool]:

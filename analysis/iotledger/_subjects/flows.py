@@ -313,7 +313,7 @@ def steady_maxima(tables: Tables, flow: Flow) -> dict[tuple[int, int], float]:
 def _columns(tables: Tables, activity: Activity) -> tuple[NDArray[Any], ...]:
     rows = tables.rows(activity)
     is_answered = activity.is_answered(rows).to_numpy(dtype=bool)
-    is_timed_out = activity.is_timed_out(rows).to_numpy(dtype=bool)
+    is_timed_out = activity.is_timed_out(tables, rows).to_numpy(dtype=bool)
     ends = activity.ended(rows).to_numpy(dtype=float)
     has_no_end = np.isnan(ends) | (is_timed_out & activity.are_messages)
     return (

@@ -88,7 +88,7 @@ class Activity(Subject):
         """Whether a full queue or a limit turned each away."""
         return rows["cause"].isin(DROP_CAUSES) if "cause" in rows else rows["outcome"] == DROPPED
 
-    def is_timed_out(self, rows: pd.DataFrame) -> pd.Series:
+    def is_timed_out(self, tables: Tables, rows: pd.DataFrame) -> pd.Series:
         """Whether each was given up because it took too long."""
         return rows["cause"].isin(TIMEOUT_CAUSES) if "cause" in rows else rows["outcome"] == "timeout"
 

@@ -102,7 +102,7 @@ class Transactions(Activity):
         majority = failed["count"].where(is_limit, -failed["count"]).groupby([failed[key] for key in keys]).sum()
         return pd.Series(pd.MultiIndex.from_frame(rows[keys]).isin(majority.index[majority > 0]), rows.index)
 
-    def is_timed_out(self, rows: pd.DataFrame) -> pd.Series:
+    def is_timed_out(self, tables: Tables, rows: pd.DataFrame) -> pd.Series:
         return rows["code"] == DEADLINE_EXCEEDED
 
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
