@@ -81,6 +81,13 @@ DescribeAuthentication()
                                        return value.point.GetText("authentication.scheme") != "tls";
                                    },
                                    {"no effect on the scheme tls, which uses TCP"}};
+    // The table of communication costs has every scheme, also in a run of tls.
+    static const KeyNeed anyOwnScheme{[](const ValueContext& value) {
+                                          const auto* schemes =
+                                              value.point.Find("authentication.schemes");
+                                          return schemes && !schemes->entries.empty();
+                                      },
+                                      {"no effect on the scheme tls, which uses TCP"}};
     // clang-format off
     section.keys = {
         Structure("authentication.parties", Shape::FREE, "a map such as { sensor: 200, server: 1 }",
@@ -122,7 +129,7 @@ DescribeAuthentication()
         Attribute("authentication.udp.receiveBuffer", options, "ReceiveBuffer").InBytes().Optional()
             .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
         Attribute("authentication.udp.maxDatagramSize", options, "MaxDatagramSize").InBytes()
-            .Optional().OnlyWith({udp}).Needs(ownScheme).AsLimit(),
+            .Optional().OnlyWith({udp}).Needs(anyOwnScheme).AsLimit(),
         Own("authentication.tls.server", Form::TEXT, "",
             "The party that is the server in the scheme tls. Default: the last party that the first "
             "of the other schemes in alphabetical order reaches.").Optional().OnlyWith({tls}),
