@@ -296,7 +296,9 @@ def test_tls_takes_its_flights_and_its_described_times(fidelity, tls, connection
     steps = result.scheme_steps.query("scheme == 'tls'")
     assert list(rows["outcome"]) == ["ok"] * 5
     assert rows["network_s"].mean() == pytest.approx(half_trips * DELAY, abs=2e-4)
-    parts = ["server-full", "client-full", *["ticket-certificate"] * 2 * ("mutual" in tls)]
+    parts = ["server-full", "client-full"]
+    if "mutual" in tls:
+        parts += ["ticket-certificate", "ticket-certificate"]
     remainder = sum(_core.host_costs("x86-server", f"tls-{part}", 0, [0.5])[0] for part in parts)
     assert rows["compute_s"].median() == pytest.approx(steps["time_s"].sum() + remainder, rel=0.1)
     assert steps["bits"].count() == half_trips - {"new": 2, "open": 0}[connection]

@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 # `merge.UNFINISHED`: the folder of such tables is next to those of the points.
 UNFINISHED = "unfinished"
 HOST = "host"  # a kind of costs in profiles.csv
+REMAINDER = "tls-"  # begins the operations of charges.csv that are the remainder of a handshake
+MISSING = "missing"  # the origin of such an operation that a profile lacks
 # How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is
 # said first.
 WEIGHTS = {
@@ -111,6 +113,22 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
         for facts in _facts_of_runs(tables, point):
             for use in _uses(point.number, described[point.number], conditions, facts):
                 yield point.number, use
+
+
+def list_borrowed_remainders(tables: Tables) -> list[tuple[str, str]]:
+    """Return each party whose TLS has given times, with the profile that has its remainder."""
+    if "charges" not in tables or "scheme_operations" not in tables:
+        return []
+    parties: set[tuple[int, str]] = set()
+    for rows in tables.pieces("scheme_operations", ["scheme", "party", "origin"]):
+        given = rows[(rows["scheme"] == "tls") & (rows["origin"] == "given")]
+        parties.update(zip(given["point"], given["party"]))
+    found = set()
+    for rows in tables.pieces("charges", ["role", "profile", "operation", "origin"]):
+        for row in records(rows[rows["operation"].str.startswith(REMAINDER)]):
+            if (row["point"], row["role"]) in parties and row["origin"] != MISSING:
+                found.add((row["role"], row["profile"]))
+    return sorted(found)
 
 
 def _describe_points(tables: Tables) -> dict[int, _Point]:
@@ -245,7 +263,7 @@ def _scaled(conditions: Conditions, least_weight: float = SCALED) -> list[Depart
 def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
     """Yield a host profile with its estimates, unless the run took nothing from it."""
     facts = use.facts or {}
-    missing = point.origins[row["role"], row["host"], "missing"]
+    missing = point.origins[row["role"], row["host"], MISSING]
     charged = set() if point.charged is None else point.charged[row["role"], row["host"]] - missing
     used = charged | point.powers[row["host"]]
     estimated = used.intersection(facts.get("estimated", ()))

@@ -150,6 +150,16 @@ def describe_missing_remainder(profile: str) -> Remark:
     return Remark(PLAIN, 1.0, versions)
 
 
+def describe_borrowed_remainder(party: str, profile: str) -> Remark:
+    """Return the remark about a party whose TLS has given times, and a profile's remainder."""
+    party, profile = (shortened(name, ranges.MOST_LETTERS) for name in (party, profile))
+    versions = [
+        f"Beyond its given times, a TLS handshake of {party} takes the remainder of {profile}.",
+        f"TLS of {party} has the handshake remainder of {profile}.",
+    ]
+    return Remark(PLAIN, 1.0, versions)
+
+
 def of_cost(
     cost: Cost,
     departures: Sequence[Departure],

@@ -147,7 +147,7 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
         shares = Shares(tables, focus)
         if shares.passes_broker:
             points.update([focus.point] if focus.is_measured else tables.runs)
-        for title, remark in _remarks(rows, shares):
+        for title, remark in _remarks(tables, rows, shares):
             if title not in found or remark.rank > found[title].rank:
                 found[title] = remark
     reached = windows.find(tables, sorted(points))
@@ -163,10 +163,15 @@ def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:
     return [(row, row.cost()) for row in sorted(found.values(), key=lambda row: -row.weight)]
 
 
-def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tuple[str, Remark]]:
+def _remarks(
+    tables: Tables, rows: Sequence[tuple[_Row, Cost]], shares: Shares
+) -> Iterator[tuple[str, Remark]]:
     """Yield the name of each assumption that makes up a real share of a figure, with its remark."""
     if delay := shares.assumed_delay:
         yield "delay", remarks.of_delay(*delay)
+    if shares.includes_handshakes:
+        for party, profile in costs.list_borrowed_remainders(tables):
+            yield f"remainder of {party}", remarks.describe_borrowed_remainder(party, profile)
     has_saturated = False  # then the profile of its host needs no remark without a caveat
     for row, cost in rows:
         uses = [use for point, use in row.uses if point == shares.focus.point]

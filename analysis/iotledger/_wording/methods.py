@@ -16,6 +16,7 @@ from .._base.text import listed, noun, percent
 from .._subjects.scheme_costs import describe_origins
 from .._subjects.tables import Tables
 from .._trust import trust
+from .._trust.costs import MISSING, REMAINDER
 from .._trust.remarks import Cost, capital
 from .answer_marks import describe_stages
 from .repetition import Repetition
@@ -28,7 +29,6 @@ LEVELS = {
     "message": "at message level (without individual packets)",
 }
 SOCKET_OPERATIONS = ("socket-read", "socket-write")  # of a profile; they are no cryptography
-REMAINDER = "tls-"  # begins the rows of a profile that are the remainder of a TLS handshake
 COMMIT_DIGITS = 12  # enough to be unique in any repository
 
 
@@ -115,7 +115,7 @@ def _describe_remainders(tables: Tables) -> Iterator[str]:
             parts = rows[rows["operation"].str.startswith(REMAINDER)]
             for profile, origin in zip(parts["profile"], parts.get("origin", ())):
                 profiles.setdefault(origin, set()).add(profile)
-    missing = profiles.pop("missing", set())
+    missing = profiles.pop(MISSING, set())
     if profiles:
         origins = [
             f"{origin} for {listed(sorted(profiles[origin]))}" for origin in sorted(profiles)
