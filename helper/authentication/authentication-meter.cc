@@ -139,12 +139,18 @@ AuthenticationMeter::WatchClient(const Node& node,
     {
         member->powered->client = strand;
     }
-    const auto handleWritten = [this, member](Ptr<const Packet> packet) {
-        if (member->inFlight == 0 && IsForConnection(*packet))
+    const auto pause = [this, member] { SetCounted(*member, member->inFlight > 0); };
+    const auto handleWritten = [pause](Ptr<const Packet> packet) {
+        if (IsForConnection(*packet))
         {
-            SetCounted(*member, false);
+            pause();
         }
     };
+    const auto handleLost = [pause](const std::string& /* id */, const std::string& /* why */) {
+        pause();
+    };
+    client.TraceConnectWithoutContext("Lost",
+                                      MakeSink<const std::string&, const std::string&>(handleLost));
     client.TraceConnectWithoutContext("Tx", MakeSink<Ptr<const Packet>>(handleWritten));
     if (!m_network.flows && m_brokers.insert(broker->GetId()).second)
     {

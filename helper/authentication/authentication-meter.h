@@ -38,8 +38,8 @@ struct SharedNetwork;
  *
  * The node of a party runs nothing else, so all that it does from the start of its first
  * authentication counts, including what follows their ends, such as the closing of connections.
- * Only an MQTT client also works for itself. If it pings or connects while it takes part in no
- * authentication, nothing counts until its next one starts.
+ * Only an MQTT client also works for itself. If it pings, connects or loses its connection while it
+ * takes part in no authentication, nothing counts until its next one starts.
  */
 class AuthenticationMeter : public AuthenticationRecorder::Listener
 {

@@ -130,6 +130,18 @@ def test_mqtts_pings_are_no_part_of_an_authentication():
     assert pinging["authentication.ip-bytes"] == silent["authentication.ip-bytes"]
 
 
+def test_a_reconnection_between_authentications_is_no_part_of_them():
+    keys = {"hosts.sensor.profile": "esp32", "network.transport": "tls", "mqtt.keepAlive": "0s"}
+    crash = {"faults": [{"type": "crash", "node": "broker", "at": "70s", "until": "80s"}]}
+
+    calm, broken = (means(run(keys | faults, transport="mqtt")) for faults in ({}, crash))
+
+    assert broken["energy.sensor.busy"] > 1.5 * calm["energy.sensor.busy"]
+    assert broken[ADDED] == pytest.approx(calm[ADDED], rel=0.01)
+    # The broker's resets arrive before the clients know of the crash.
+    assert broken["authentication.ip-bytes"] <= calm["authentication.ip-bytes"] + 3 * TCP / 8
+
+
 @pytest.mark.parametrize("faults", [[], [{"type": "crash", "node": "server1", "at": "230s"}]])
 def test_parties_that_share_a_host_each_add_their_own_work(faults):
     board = {"nodes": ["sensor*", "server1"], "shared": True, "cores": 1, "power": POWER}

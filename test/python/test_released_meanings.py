@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 import iotledger as il
+from iotledger._base.definition import CHOICES
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 sys.path.insert(0, str(RELEASED))
@@ -89,6 +90,9 @@ def test_a_word_of_the_release_selects_the_same_quantities_if_a_device_records_i
 def test_any_other_word_still_selects_only_what_a_device_records(release, tmp_path):
     meanings.unpack(release, tmp_path)
     words = {"capacity", *meanings.list_words()}.difference(meanings.read(release)["recorded"])
+    # No program can record a name with a hyphen. The parts of an energy, such as idle, are no new
+    # words, although the release had them in no label; the test of stored results covers them.
+    words = {word for word in words if "-" not in word}.difference(CHOICES["part"])
 
     today = meanings.select_recorded(tmp_path, words)
 

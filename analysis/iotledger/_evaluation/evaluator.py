@@ -182,10 +182,13 @@ class Evaluator:
         if self.is_capacity(term):
             return self.capacities.explain_missing(term.subject)
         name = f"{term.subject}.{term.quantity}".lstrip(".")
+        releases = {row.definition.since for row in self.samples.by_table.values()}
         for _, definition in definitions.ending_with(name):
-            if definition.since:
-                release = f"a run of release {definition.since} or later"
-                return f"it needs {', and '.join(filter(None, [release, definition.needs]))}"
+            needs = [definition.needs] if definition.needs else []
+            if definition.since and definition.since not in releases:
+                needs.insert(0, f"a run of release {definition.since} or later")
+            if needs:
+                return f"it needs {', and '.join(needs)}"
         return ""
 
     def choices(self, term: Term) -> list[str]:
