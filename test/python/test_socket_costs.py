@@ -141,7 +141,7 @@ def test_one_core_cannot_accept_25000_connections_per_second(transport, is_overl
 
 
 @long
-def test_trace_trust_and_sensitivity_have_the_sockets(tmp_path):
+def test_a_trace_and_the_costs_that_sensitivity_varies_have_the_sockets(tmp_path):
     keys = {"hosts.sensor.profile": "esp32", "network.link.delay": "0.1ms"}
     plant = scenario({**keys, "hosts.server.operations": GIVEN, "answer": ["mean latency"]})
 
@@ -152,3 +152,14 @@ def test_trace_trust_and_sensitivity_have_the_sockets(tmp_path):
     assert computed == pytest.approx(result.authentications["compute_s"].max())
     assert computed > 0.002 + PAIR
     assert "hosts.server.operations.socket-write" in set(result.parameters["key"])
+
+
+@pytest.mark.parametrize("scheme, seconds", [("ours", PAIR), ("tls", 2 * READ + 3 * WRITE + 5 * PAIR)])
+def test_sockets_add_to_the_energy_of_an_authentication(scheme, seconds):
+    energies = []
+    for costs in (FREE, GIVEN):
+        server = {"operations": costs, "power": {"idle": "1W", "busy": "3W"}}
+        summary = run({"hosts.server": server}, scheme=scheme).summary.set_index("quantity")
+        energies.append(summary["mean"]["energy.server.authentication.added"])
+
+    assert energies[1] - energies[0] == pytest.approx(2 * seconds, rel=0.01)
