@@ -252,8 +252,8 @@ def draw_calls(source, caller, others):
     helpers = others[count:]
     branches = []
     for place, called in enumerate(others[:count]):
-        own = helpers[place::count]
-        inner = draw_calls(source, called, own) if own else []
+        its_helpers = helpers[place::count]
+        inner = draw_calls(source, called, its_helpers) if its_helpers else []
         answers = [send(called, caller) for _ in range(source.randint(1, 2))]
         branches.append(inner + answers)
     source.shuffle(branches)

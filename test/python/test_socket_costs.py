@@ -154,7 +154,9 @@ def test_a_trace_and_the_costs_that_sensitivity_varies_have_the_sockets(tmp_path
     assert "hosts.server.operations.socket-write" in set(result.parameters["key"])
 
 
-@pytest.mark.parametrize("scheme, seconds", [("ours", PAIR), ("tls", 2 * READ + 3 * WRITE + 5 * PAIR)])
+@pytest.mark.parametrize(
+    "scheme, seconds", [("ours", PAIR), ("tls", 2 * READ + 3 * WRITE + 5 * PAIR)]
+)
 def test_sockets_add_to_the_energy_of_an_authentication(scheme, seconds):
     energies = []
     for costs in (FREE, GIVEN):

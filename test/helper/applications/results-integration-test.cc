@@ -223,7 +223,7 @@ TEST_F(HelperResults, AServerPaysForItsSocketAndDropsWhatItsBufferCannotHold)
 
     EXPECT_EQ(CountLines("authentications.csv", {",ok,"}), 2); // one is read, and one waits
     EXPECT_EQ(CountLines("authentications.csv", {",no answer,"}), 3);
-    EXPECT_EQ(CountLines("charges.csv", {"server", "socket-write"}), 1);
+    EXPECT_EQ(CountLines("charges.csv", {"socket-write"}), 2); // of both parties
 }
 
 TEST_F(HelperResults, WhatAPublisherDropsIsLostAtOnce)
