@@ -81,6 +81,13 @@ DescribeAuthentication()
                                        return value.point.GetText("authentication.scheme") != "tls";
                                    },
                                    {"no effect on the scheme tls, which uses TCP"}};
+    // The table of communication costs has every scheme, also in a run of tls.
+    static const KeyNeed anyOwnScheme{[](const ValueContext& value) {
+                                          const auto* schemes =
+                                              value.point.Find("authentication.schemes");
+                                          return schemes && !schemes->entries.empty();
+                                      },
+                                      {"no effect on the scheme tls, which uses TCP"}};
     // clang-format off
     section.keys = {
         Structure("authentication.parties", Shape::FREE, "a map such as { sensor: 200, server: 1 }",
@@ -122,7 +129,7 @@ DescribeAuthentication()
         Attribute("authentication.udp.receiveBuffer", options, "ReceiveBuffer").InBytes().Optional()
             .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
         Attribute("authentication.udp.maxDatagramSize", options, "MaxDatagramSize").InBytes()
-            .Optional().OnlyWith({udp}).Needs(ownScheme).AsLimit(),
+            .Optional().OnlyWith({udp}).Needs(anyOwnScheme).AsLimit(),
         Own("authentication.tls.server", Form::TEXT, "",
             "The party that is the server in the scheme tls. Default: the last party that the first "
             "of the other schemes in alphabetical order reaches.").Optional().OnlyWith({tls}),
@@ -186,7 +193,8 @@ AuthenticationRow::Describe()
             "timed out otherwise); disconnected (a connection of its own was refused or broken "
             "off); device down (the node of its first step had crashed); "
             "or in-flight (it had not ended at the end of the run)."),
-        Column("compute_s", &Row::compute, "s", "Time for which the parties computed."),
+        Column("compute_s", &Row::compute, "s", 
+            "Time for which the parties computed. Except with MQTT, it includes their sockets."),
         Column("core_wait_s", &Row::coreWait, "s", "Time for which they waited for a core."),
         Column("network_s", &Row::network, "s",
             "The rest of the latency: links, retransmissions, TCP's handshake and an MQTT broker."),

@@ -7,11 +7,13 @@ import numpy as np
 import pytest
 
 import iotledger as il
+from iotledger import _core
 
 long = pytest.mark.long
 FIDELITIES = ["message", "packet"]
 PPP, UDP, TCP = 2, 28, 52  # [B] headers of the link, and of the transports with IP
 RATE, DELAY = 1e6, 0.02  # of a sensor's link
+FREE_SOCKETS = {"socket-read": "0s", "socket-write": "0s"}  # see test_socket_costs.py
 CHAIN = [
     {"from": "sensor", "time": "3ms", "to": "gateway", "size": "1056bit"},
     {"from": "gateway", "time": "1ms", "to": "server", "size": "80B"},
@@ -32,7 +34,7 @@ def scenario(steps, sensors=1, keys=None, **section):
     parties = {step["from"]: 1 for step in steps} | {"sensor": sensors}
     return {
         "network": {"fidelity": "message", "link": {"rate": "1Mbps", "delay": "20ms"}},
-        "crypto.operations": {"puf": "2ms"},
+        "crypto.operations": {"puf": "2ms", **FREE_SOCKETS},
         "authentication": {
             "parties": parties,
             "interval": "1s",
@@ -201,7 +203,9 @@ def test_devices_that_start_at_once_queue_for_the_cores():
 
 @pytest.mark.parametrize("transport", ["udp", "tcp", "mqtt"])
 def test_a_server_beyond_its_capacity_is_overloaded_and_serves_at_it(transport):
-    result = run(exchange("10ms"), 200, duration="10s", transport=transport)
+    keys = {"authentication.udp.receiveBuffer": "4MB"} if transport == "udp" else {}
+
+    result = run(exchange("10ms"), 200, keys, duration="10s", transport=transport)
 
     assert result.answer.overloaded
     assert result.answer.figures[1].values[1] == pytest.approx(100, rel=0.02)
@@ -292,7 +296,11 @@ def test_tls_takes_its_flights_and_its_described_times(fidelity, tls, connection
     steps = result.scheme_steps.query("scheme == 'tls'")
     assert list(rows["outcome"]) == ["ok"] * 5
     assert rows["network_s"].mean() == pytest.approx(half_trips * DELAY, abs=2e-4)
-    assert rows["compute_s"].median() == pytest.approx(steps["time_s"].sum(), rel=0.1)
+    parts = ["server-full", "client-full"]
+    if "mutual" in tls:
+        parts += ["ticket-certificate", "ticket-certificate"]
+    remainder = sum(_core.host_costs("x86-server", f"tls-{part}", 0, [0.5])[0] for part in parts)
+    assert rows["compute_s"].median() == pytest.approx(steps["time_s"].sum() + remainder, rel=0.1)
     assert steps["bits"].count() == half_trips - {"new": 2, "open": 0}[connection]
 
 
