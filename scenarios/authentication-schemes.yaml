@@ -1,5 +1,5 @@
 question: How do three authentication schemes compare with TLS as the number of sensors grows?
-answer: [mean latency, throughput]
+answer: [mean latency, loss, throughput]
 network: { fidelity: message, tls: { mutual: true } }
 hosts:
   sensor: { profile: esp32, operations: { puf: 0.12ms } }

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import itertools
 import sys
+import warnings
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any, Callable, Sequence
@@ -136,7 +137,9 @@ def simulate(point: Point, profile: Path, spread: float, number: int) -> Figures
     }
     if point.receive_buffer:
         scenario["authentication.udp.receiveBuffer"] = f"{point.receive_buffer}B"
-    result = single.run(scenario, run=number)
+    with warnings.catch_warnings():  # the real server also gets its large messages in fragments
+        warnings.filterwarnings("ignore", ".*authentication.udp.maxDatagramSize")
+        result = single.run(scenario, run=number)
     is_good = result.authentications["outcome"] == "ok"
     server = result.resources[result.resources["node"] == "server1"]
     seconds = server["time_s"] - server["time_s"].shift(fill_value=0.0)
