@@ -166,7 +166,7 @@ operations:
     intercept: 848ns
     perByte: 5.818ns
     factors: *steady
-    source: "[speed]: 2,459,170 blocks of 64 B, and 31,194 of 16 KB, in 3 s"
+    source: "[speed]: 52.5 MB/s for blocks of 64 B, and 170.4 MB/s for 16 KB"
   ecdsa-p256-keygen:
     cost: 135.2us
     factors: *steady
@@ -348,12 +348,12 @@ operations:
     intercept: 714ns
     perByte: 4.301ns
     factors: *steady
-    source: "[speed]: 3,031,771 blocks of 64 B, and 42,150 of 16 KB, in 3 s"
+    source: "[speed]: 64.7 MB/s for blocks of 64 B, and 230.2 MB/s for 16 KB"
   sha-512:
     intercept: 736ns
     perByte: 4.037ns
     factors: *steady
-    source: "[speed]: 3,017,718 blocks of 64 B, and 44,860 of 16 KB, in 3 s"
+    source: "[speed]: 64.4 MB/s for blocks of 64 B, and 245.0 MB/s for 16 KB"
   ed25519-keygen:
     cost: 117.7us
     factors: *steady

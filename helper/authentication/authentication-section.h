@@ -64,6 +64,10 @@ void CheckSchemeCosts(ScenarioPoint& point);
 /// Says which operations the parties of the rival `tls` compute, if any time is given. Internal.
 void DescribeTlsUse(const ScenarioPoint& point, ScenarioUse& use);
 
+/// Warns if the device has given times in a scheme, and the default profile's in the rival `tls`.
+/// Internal.
+void WarnOfDefaultTlsTimes(ScenarioPoint& point);
+
 /// Adds scheme_steps.csv and scheme_operations.csv, which need no simulation, to a description.
 /// Internal.
 void DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network);
@@ -72,7 +76,7 @@ void DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network);
 std::vector<SchemeStepRow> ListChosenSteps(const ScenarioPoint& point);
 
 /// Warns of nodes that no authentication reaches together, and of a timeout that the steps alone
-/// exceed. Internal.
+/// or the retransmissions exceed. Internal.
 void ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings);
 
 /// Adds the messages of the scheme to simulate. Internal.

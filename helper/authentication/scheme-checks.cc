@@ -217,6 +217,7 @@ CheckSchemeCosts(ScenarioPoint& point)
     {
         CheckTlsTimes(point, index, settings.device, false);
         CheckTlsTimes(point, index, settings.tlsServer, true);
+        WarnOfDefaultTlsTimes(point);
     }
 }
 

@@ -44,6 +44,37 @@ MeasureComputation(const std::vector<SchemeStepRow>& steps)
     return longest;
 }
 
+/// Warns if a changed number of retransmissions has some that would follow the timeout.
+void
+ReviewRetransmissions(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    const std::string key = "authentication.udp.retransmissions";
+    if (point.Get<AuthenticationSettings>().chosen == AuthenticationSettings::TLS ||
+        point.GetText("authentication.transport") != "udp" ||
+        point.GetText(key) == ScenarioSchema::Get(key).GetDefault())
+    {
+        return;
+    }
+    const auto findDue = [&point](int number) { // the timer doubles each time
+        return point.GetTime("authentication.udp.retransmissionTimeout") * ((1 << number) - 1);
+    };
+    const auto count = static_cast<int>(point.GetCount(key));
+    int inTime = 0;
+    while (inTime < count && findDue(inTime + 1) < point.GetTime("authentication.timeout"))
+    {
+        ++inTime;
+    }
+    if (inTime < count)
+    {
+        warnings.push_back(Diagnostic::Because(
+            DiagnosticCode::OVERRIDDEN,
+            point.GetLocation(key),
+            key,
+            "authentication.timeout leaves time for only " + std::to_string(inTime) + " of them",
+            "the last one is due after " + quantity::FormatTime(findDue(count))));
+    }
+}
+
 } // namespace
 
 void
@@ -68,6 +99,7 @@ ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
                     "protocol, write a device program"));
         }
     }
+    ReviewRetransmissions(point, warnings);
     const std::string key = "authentication.timeout";
     // To list the steps of TLS with RSA, an authority's keys must be generated, at each point of a
     // sweep. No bundled host comes near the default timeout with them.

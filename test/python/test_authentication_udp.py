@@ -387,3 +387,12 @@ def test_a_datagram_with_more_fragments_than_a_port_holds_is_lost(fidelity, frag
 def test_a_size_out_of_range_is_refused(key, value):
     with pytest.raises(il.ScenarioError, match=f"{key}: expected"):
         run(exchange(), 1, {key: value})
+
+
+@pytest.mark.parametrize("timeout, in_time", [("30s", 4), ("100s", 6), ("10min", None)])
+def test_retransmissions_that_would_follow_the_timeout_get_a_warning(timeout, in_time):
+    """They are due after 1, 3, 7, 15, 31, 63, 127 and 255 s."""
+    result = run(exchange(), 1, udp={"retransmissions": 8}, timeout=timeout, **ONCE)
+
+    said = find_warnings(result, il.Code.OVERRIDDEN)
+    assert [f"only {in_time} of them" in line for line in said] == ([True] if in_time else [])

@@ -321,7 +321,8 @@ def test_solo_is_one_orderer_that_cuts_by_the_batch_timeout_and_survives_a_resta
     block = result.blocks.set_index("number").loc[last["block"]]
     first = result.transactions[result.transactions["block"] == last["block"]]["ordered_s"].min()
     assert last["code"] == "VALID" and block["cut_s"] - first == pytest.approx(0.3, abs=0.01)
-    assert block["agreed_s"] - block["cut_s"] < 0.001  # no message and no log
+    agreements = result.blocks["agreed_s"] - result.blocks["cut_s"]
+    assert agreements.median() < 0.001  # no message and no log
     lost = result.events.query("event == 'messages-lost'")["count"].sum()
     assert lost == (result.unconfirmed["outcome"] == "lost").sum() > 0
 

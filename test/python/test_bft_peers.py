@@ -219,9 +219,11 @@ def test_a_configuration_update_reaches_the_peers(fidelity):
 
 
 def test_blocks_are_not_gossiped():
+    """The blocks have to outweigh membership gossip, whose bytes depend on the time to start."""
+
     def received(is_enabled):
         return total(
-            simulate(seconds=3, fabric={"gossip": {"blockGossipEnabled": is_enabled}}),
+            simulate(seconds=3, tps=100, fabric={"gossip": {"blockGossipEnabled": is_enabled}}),
             "peer",
             "rx_bytes",
         )

@@ -75,7 +75,7 @@ def list_origins(result: il.Result, role: str) -> dict[str, str]:
 
 
 # A full handshake of TLS 1.3 issues two tickets, and a resumed one accepts one and issues one. In
-# TLS 1.2 the first issues one, and the second accepts it.
+# TLS 1.2 the first issues one, and the second accepts it and has 32 % of the remainder.
 @pytest.mark.parametrize(
     "tls, server_ms, client_ms",
     [
@@ -83,7 +83,7 @@ def list_origins(result: il.Result, role: str) -> dict[str, str]:
         ({"resumption": True}, 100 + 50, 30 + 20),
         ({"mutual": True}, 2 * (100 + 2 * 7), 2 * 30),
         ({"mutual": True, "resumption": True}, 100 + 50 + 4 * 7, 30 + 20),
-        ({"mutual": True, "resumption": True, "version": "1.2"}, 100 + 50 + 2 * 7, 30 + 20),
+        ({"mutual": True, "resumption": True, "version": "1.2"}, 100 + 16 + 2 * 7, 30 + 6.4),
     ],
 )
 def test_each_end_is_charged_its_remainder_once(
@@ -148,6 +148,31 @@ def test_a_board_that_is_described_by_its_times_takes_them_for_tls() -> None:
     assert set(rows.loc[rows["origin"] == "given", "operation"]) == set(given)
     assert not result.diagnostics
     assert "remainder of x86-server" in result.answer.trust.text
+
+
+@pytest.mark.parametrize(
+    "step, host, missing",
+    [
+        ({"compute": {"Tpm": 2}}, {"operations": {"Tpm": "200ms"}}, "ecdsa-p256-verify, x25519-de"),
+        ({"time": "400ms"}, {}, "x25519-derive, x25519-keygen and x509-verify from"),
+        (
+            {"compute": {"x25519-keygen": 1}},
+            {"operations": {"x25519-keygen": "200ms"}},
+            "x25519-derive and x509-verify from",
+        ),
+        ({"time": "400ms"}, {"profile": "esp32"}, ""),
+        ({"compute": {"x25519-keygen": 1}}, {}, ""),
+    ],
+)
+def test_a_board_with_given_times_gets_no_server_s_tls_unawares(
+    step: dict[str, Any], host: dict[str, Any], missing: str
+) -> None:
+    own = [{"from": "sensor", "to": "server", "size": "4B", **step}]
+    scenario = make_scenario({"hosts.sensor": host, "authentication.schemes": {"own": own}})
+
+    said = [str(warning) for warning in il.run(scenario).diagnostics]
+
+    assert any("default profile" in line and missing in line for line in said) == bool(missing)
 
 
 def test_a_secure_element_verifies_certificates_in_every_scheme() -> None:

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The schemes and loads that `reproduce authentication` measures and simulates.
 
-No constant of the simulator was chosen by these points.
+No constant of the simulator was chosen by these points. However, the remainder of a resumed
+handshake of TLS 1.2 was corrected after such a point had shown an error.
 """
 
 from __future__ import annotations
@@ -131,7 +132,10 @@ POINTS = (
     Point(Load.HEAVY, Tls("rsa-2048", mutual=True, chain=1), "tcp", 500),
     Point(Load.HEAVY, Tls(version="1.2"), "tcp", 1000),
     Point(Load.HEAVY, Tls("rsa-2048", mutual=True, version="1.2"), "tcp", 500),
+    Point(Load.HEAVY, Tls(resumption=True, version="1.2"), "tcp", 4000),
+    Point(Load.HEAVY, Tls("rsa-2048", mutual=True, resumption=True, version="1.2"), "tcp", 2000),
     Point(Load.BURST, HMAC, "udp", 1500, 0.05, 0.02),
+    Point(Load.BURST, HMAC, "udp", 2000, 0.0, 0.04),
     Point(Load.BURST, X25519, "udp", 800, 0.0, 0.02),
     Point(Load.BURST, X25519, "udp", 2000, 0.0, 0.1),
     Point(Load.BURST, SIGMA, "udp", 1200, 0.03, 0.02),
