@@ -38,13 +38,15 @@ def test_an_order_counts_only_if_the_real_figures_are_clearly_apart():
 
 
 @pytest.mark.long
-def test_the_calibrated_simulator_agrees_with_the_recording(tmp_path, capsys):
+def test_the_calibrated_simulator_agrees_with_the_recording(tmp_path):
     authentication.run(tmp_path)
 
     rows = pd.read_csv(tmp_path / "comparison.csv")
     shares = rows.groupby("figure")["holds"].mean()
     assert len(shares) == 3 and (shares >= 0.8).all(), rows.to_string()
-    assert ", 0 are in the wrong order" in capsys.readouterr().out
+    for _, of_load in rows.groupby("load"):
+        reversed_pairs, pairs = authentication.count_reversed(of_load)
+        assert reversed_pairs == 0 < pairs
 
 
 @pytest.mark.long

@@ -73,11 +73,10 @@ def run(out: Path, measures: bool = False) -> None:
     write_text(out / "comparison.csv", rows.to_csv(index=False, lineterminator="\n"))
     for criterion in CRITERIA:
         _print_figures(criterion, rows[rows["figure"] == criterion.figure])
-    reversed_pairs, pairs = count_reversed(rows)
-    print(
-        f"Of {pairs} pairs of times that really differ by over {CLEARLY_APART} times, "
-        f"{reversed_pairs} are in the wrong order."
-    )
+    print(f"Pairs of times that really differ by over {CLEARLY_APART} times, in the wrong order:")
+    for load, of_load in rows.groupby("load", sort=False):
+        print("  {}: {} of {}".format(load, *count_reversed(of_load)))
+    print("  all, also across these loads: {} of {}".format(*count_reversed(rows)))
     if not measures:
         print("These are recorded runs; add --measure to measure this machine.")
     print(f"results: {out / 'comparison.csv'}")
@@ -172,6 +171,7 @@ def _compare_figure(
         error /= real.median()
     return {
         "figure": criterion.figure,
+        "load": point.load.value,
         "point": str(point),
         "real": real.median(),
         "real_min": real.min(),
