@@ -260,6 +260,8 @@ DescribeKeys()
                                                  : std::vector{traits.from, traits.to};
         row["reversed_for"] = traits.reversedFor;
         row["kind"] = KINDS[static_cast<int>(key.GetKind())];
+        row["tried_for"] = traits.triedFor;
+        row["both_ways"] = traits.isTriedBothWays;
         rows.append(row);
     }
     return rows;

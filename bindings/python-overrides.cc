@@ -112,9 +112,10 @@ BindKeyRelief(py::module_& module)
                py::arg("scenario"),
                py::arg("key"),
                py::arg("reason") = "",
+               py::arg("factor") = 2.0,
                Locked(),
-               "Relieves a key by a factor of two; None if it cannot be relieved. The reason is "
-               "the kind of waits.csv or the cause code that names the key.");
+               "Relieves a key; None if it cannot be relieved. The reason is what made the key a "
+               "candidate. A factor below 1 changes a number in the opposite direction.");
 }
 
 std::optional<double>

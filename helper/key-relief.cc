@@ -33,6 +33,14 @@ struct RelievedValue
     RelievedKey::How how;
 };
 
+/// @return the name of a change by exactly this factor.
+RelievedKey::How
+NameFactor(double factor)
+{
+    using How = RelievedKey::How;
+    return factor == 2 ? How::DOUBLE : factor == 0.5 ? How::HALVE : How::CHANGE;
+}
+
 /// @return the printed scenario, with the values that its keys have without being printed.
 ScenarioValue
 ListPresentValues(const ScenarioPoint& point)
@@ -91,7 +99,10 @@ std::string
 MultiplyQuantity(ScenarioForm form, const std::string& text, double factor)
 {
     const auto multiply = [factor](auto amount) {
-        return static_cast<uint64_t>(std::ceil(static_cast<double>(amount) * factor));
+        // A tenth is slightly more than 0.1 as a double, and must not be rounded up.
+        const auto real = static_cast<double>(amount);
+        const double product = factor < 1 ? real / (1 / factor) : real * factor;
+        return static_cast<uint64_t>(std::ceil(product));
     };
     switch (form)
     {
@@ -159,8 +170,8 @@ ScaleNumber(const ScenarioKey& key,
         const bool isStep = ratio > 0 && (factor > 1 ? ratio > 1 : ratio < 1);
         if (isStep && (!nearest || distance < least))
         {
-            const auto exact = factor > 1 ? RelievedKey::How::DOUBLE : RelievedKey::How::HALVE;
-            nearest = {candidate, distance < ROUNDING ? exact : RelievedKey::How::CHANGE};
+            nearest = {candidate,
+                       distance < ROUNDING ? NameFactor(factor) : RelievedKey::How::CHANGE};
             least = distance;
         }
     }
@@ -188,7 +199,8 @@ std::optional<RelievedValue>
 RelieveValue(const ScenarioKey& key,
              const ScenarioValue& map,
              ScenarioValue value,
-             const std::string& reason)
+             const std::string& reason,
+             double step)
 {
     using How = RelievedKey::How;
     const auto& traits = key.GetTraits();
@@ -199,7 +211,9 @@ RelieveValue(const ScenarioKey& key,
     if (traits.relief == KeyRelief::CHANGE)
     {
         const RelievedValue changed{traits.to, How::CHANGE};
-        return value.text == traits.from ? std::optional(changed) : std::nullopt;
+        const auto& text = value.items.size() == 1 ? value.items.front().text : value.text;
+        const bool isReplaced = traits.from.empty() ? text != traits.to : text == traits.from;
+        return isReplaced ? std::optional(changed) : std::nullopt;
     }
     if (traits.relief == KeyRelief::ADDING_3_DB)
     {
@@ -207,7 +221,7 @@ RelieveValue(const ScenarioKey& key,
     }
     const bool doubles =
         (traits.relief == KeyRelief::DOUBLING) != IsAmong(reason, traits.reversedFor);
-    const double factor = doubles ? 2 : 0.5;
+    const double factor = doubles ? step : 1 / step;
     if (value.IsScalar())
     {
         return ScaleNumber(key, map, value.text, factor);
@@ -216,7 +230,14 @@ RelieveValue(const ScenarioKey& key,
     {
         return std::nullopt;
     }
-    return RelievedValue{WriteYamlLine(value), doubles ? How::DOUBLE : How::HALVE};
+    return RelievedValue{WriteYamlLine(value), NameFactor(factor)};
+}
+
+/// @return whether the conditions of a key hold. @param map of which it is a field
+bool
+HasEffect(const ScenarioKey& key, const ScenarioValue& map, const ScenarioValue& scenario)
+{
+    return !key.FindUnmet(map) && !key.FindUnmet(scenario);
 }
 
 /// @return the places of a key; of a map, those of its fields that have an effect.
@@ -242,7 +263,7 @@ FindRelievablePlaces(const KeyPlaces& places, const std::string& key)
             inner.steps.emplace_back(field.key);
             inner.key = JoinKey(place.key, field.key);
             const auto* own = ScenarioSchema::Find(ToSchemaName(inner.key));
-            if (own && !own->FindUnmet(value) && !own->FindUnmet(places.GetScenario()))
+            if (own && HasEffect(*own, value, places.GetScenario()))
             {
                 found.push_back(std::move(inner));
             }
@@ -284,7 +305,10 @@ KeepRemovedFields(const ScenarioValue& before,
 
 /// Does what RelieveKey does. @throws ScenarioError for a missing entry or a refused value
 std::optional<RelievedKey>
-RelieveOrRefuse(const Scenario& scenario, const std::string& key, const std::string& reason)
+RelieveOrRefuse(const Scenario& scenario,
+                const std::string& key,
+                const std::string& reason,
+                double factor)
 {
     using How = RelievedKey::How;
     const KeyPlaces places(ListPresentValues(scenario.GetPoint()));
@@ -302,7 +326,11 @@ RelieveOrRefuse(const Scenario& scenario, const std::string& key, const std::str
         const KeyPath around(place.steps.begin(), place.steps.end() - 1);
         const auto& map = *FindValueAt(before, around);
         const auto& value = *FindValueAt(before, place.steps);
-        if (const auto after = RelieveValue(*row, map, value, reason))
+        if (IsAmong(reason, row->GetTraits().triedFor) && !HasEffect(*row, map, before))
+        {
+            continue;
+        }
+        if (const auto after = RelieveValue(*row, map, value, reason, factor))
         {
             const auto text = value.IsScalar() ? value.text : WriteYamlLine(value);
             relieved.changes.push_back({SpellWithPositions(place.steps), text, after->text});
@@ -329,11 +357,14 @@ RelieveOrRefuse(const Scenario& scenario, const std::string& key, const std::str
 } // namespace
 
 std::optional<RelievedKey>
-RelieveKey(const Scenario& scenario, const std::string& key, const std::string& reason)
+RelieveKey(const Scenario& scenario,
+           const std::string& key,
+           const std::string& reason,
+           double factor)
 {
     try
     {
-        return RelieveOrRefuse(scenario, key, reason);
+        return RelieveOrRefuse(scenario, key, reason, factor);
     }
     catch (const ScenarioError&)
     {

@@ -44,18 +44,21 @@ struct RelievedKey
 };
 
 /**
- * Relieves a key by a factor of two, as its row declares (KeyTraits), within the key's range. A map
- * is relieved through its fields. Internal.
+ * Relieves a key as its row declares (KeyTraits), within the key's range. A map is relieved through
+ * its fields. Internal.
  *
  * @param scenario without a sweep
  * @param key in full, as waits.csv and the cause codes name it; [] and * stand for all entries
- * @param reason the kind of waits.csv or the cause code that names the key, if there is one
- * @return nothing if the key is a load, declares no relief, has no value, is 0 (which
- * stands for no limit) or at the end of its range, or if the scenario refuses the new value
+ * @param reason what made the key a candidate, such as a kind of waits.csv or a cause code
+ * @param factor for a key that is doubled or halved; one below 1 goes in the opposite direction
+ * @return nothing if the key is a load, declares no relief, has no value, is 0 (which stands for no
+ * limit) or at the end of its range, if it is tried for the reason but has no effect in the
+ * scenario, or if the scenario refuses the new value
  */
 std::optional<RelievedKey> RelieveKey(const Scenario& scenario,
                                       const std::string& key,
-                                      const std::string& reason = "");
+                                      const std::string& reason = "",
+                                      double factor = 2);
 
 } // namespace iotledger
 } // namespace ns3

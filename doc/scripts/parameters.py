@@ -188,7 +188,8 @@ def key_traits() -> dict[str, dict[str, str]]:
         if row["relief"] and "." in around and not around.endswith(("]", "*")):
             traits.setdefault(around, {"relief": "fields"})
         declared = {"load": row["load"], "relief": row["relief"], "shape": "free" if row["shape"] == "free" else "",
-                    "reversed_for": " ".join(row["reversed_for"])}
+                    "reversed_for": " ".join(row["reversed_for"]), "tried_for": " ".join(row["tried_for"]),
+                    "ways": "both" if row["both_ways"] else ""}
         if any(declared.values()):
             traits[row["key"]] = {name: value for name, value in declared.items() if value}
     return traits

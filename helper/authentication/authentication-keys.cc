@@ -119,9 +119,9 @@ DescribeAuthentication()
             .OnlyWith({{"authentication.transport", "tcp"}, tls,
                        {"authentication.transport", "mqtt"}}).RelievedByChange("new", "open"),
         Attribute("authentication.timeout", options, "Timeout").RelievedBy(Relief::DOUBLING)
-            .AsTimer(),
+            .AsTimer().TriedBothWays(),
         Attribute("authentication.udp.retransmissionTimeout", options, "RetransmissionTimeout")
-            .OnlyWith({udp}).RelievedBy(Relief::HALVING).Needs(ownScheme).AsTimer(),
+            .OnlyWith({udp}).RelievedBy(Relief::HALVING).Needs(ownScheme).AsTimer().TriedBothWays(),
         Attribute("authentication.udp.retransmissions", options, "Retransmissions")
             .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
         Attribute("authentication.udp.retransmissionJitter", options, "RetransmissionJitter")

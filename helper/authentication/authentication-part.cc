@@ -324,27 +324,40 @@ class AuthenticationPart : public SimulationPart
         }
         if (m_options->transport == "udp")
         {
-            WatchReceiveBuffers();
+            WatchUdpWaits();
         }
     }
 
-    void WatchReceiveBuffers() const
+    /// Watches the receive buffers of all parties, and the timers of the devices' authentications.
+    void WatchUdpWaits() const
     {
+        auto& waits = m_network.load.GetWaits();
         for (std::size_t party = 0; party < m_scheme.GetParties().size(); ++party)
         {
+            const auto& role = m_scheme.GetParties()[party];
             const auto& nodes = m_layout->GetNodes(party);
             std::vector<WaitRecorder::Member> members;
             for (const auto& node : nodes)
             {
                 members.push_back({&node.name, members.size()});
             }
-            m_network.load.GetWaits().WatchGroup("receive-buffer",
-                                                 m_scheme.GetParties()[party],
-                                                 "authentication.udp.receiveBuffer",
-                                                 std::move(members),
-                                                 [this, &nodes](std::size_t place) {
-                                                     return m_wiring->GetBufferTotals(nodes[place]);
-                                                 });
+            if (party == m_layout->GetDevice())
+            {
+                waits.WatchGroup("retransmission",
+                                 role,
+                                 "authentication.udp.retransmissionTimeout",
+                                 members,
+                                 [this, &nodes](std::size_t place) {
+                                     return m_recorder->GetExpiredTimers(nodes[place]);
+                                 });
+            }
+            waits.WatchGroup("receive-buffer",
+                             role,
+                             "authentication.udp.receiveBuffer",
+                             std::move(members),
+                             [this, &nodes](std::size_t place) {
+                                 return m_wiring->GetBufferTotals(nodes[place]);
+                             });
         }
     }
 

@@ -101,11 +101,12 @@ AuthenticationRecorder::HandleTurnEnded(uint32_t session,
 }
 
 void
-AuthenticationRecorder::HandleRetransmission(uint32_t session)
+AuthenticationRecorder::HandleRetransmission(uint32_t session, Time timeout)
 {
     if (const auto found = m_inFlight.find(session); found != m_inFlight.end())
     {
         ++found->second.record->retransmissions;
+        m_expired[m_settings.layout->FindDevice(session).id].Add(timeout.GetTimeStep());
     }
 }
 
@@ -144,6 +145,13 @@ const std::deque<AuthenticationRecorder::Record>&
 AuthenticationRecorder::GetRecords() const
 {
     return m_records;
+}
+
+QueueTotals
+AuthenticationRecorder::GetExpiredTimers(const PartyNode& device) const
+{
+    const auto found = m_expired.find(device.id);
+    return found == m_expired.end() ? QueueTotals() : found->second;
 }
 
 void

@@ -10,6 +10,7 @@
 #include "ns3/alarm.h"
 #include "ns3/authentication-party.h"
 #include "ns3/csv-table.h"
+#include "ns3/resource-load.h"
 #include "ns3/scheme-layout.h"
 
 #include <deque>
@@ -86,7 +87,7 @@ class AuthenticationRecorder : public AuthenticationObserver
                          std::size_t turn,
                          std::size_t after,
                          const HostTimes& times) override;
-    void HandleRetransmission(uint32_t session) override;
+    void HandleRetransmission(uint32_t session, Time timeout) override;
     void HandleFailure(uint32_t session, Failure failure) override;
     void HandleHandshake(uint32_t session,
                          Time connected,
@@ -95,6 +96,9 @@ class AuthenticationRecorder : public AuthenticationObserver
 
     std::size_t CountInFlight() const;
     const std::deque<Record>& GetRecords() const; //!< in the order in which they started
+
+    /// @return the retransmission timers that expired in a device's authentications, at any party.
+    QueueTotals GetExpiredTimers(const PartyNode& device) const;
 
     void AddRows(CsvTable& table, uint64_t run) const;
     void AddEvents(EventLog& events) const; //!< one for each cause of a timeout
@@ -122,6 +126,7 @@ class AuthenticationRecorder : public AuthenticationObserver
     InFlight m_inFlight;
     std::size_t m_oldest{0}; //!< place in m_records before which all have ended
     Alarm m_timeout;
+    std::unordered_map<uint32_t, QueueTotals> m_expired; //!< by id of the device; never iterated
 };
 
 } // namespace iotledger

@@ -232,10 +232,11 @@ DescribeFabric()
             "Maximum time from when the leading orderer receives a block's first transaction until "
             "the block is cut. BFT uses fabric.SmartBFT.RequestBatchMaxInterval instead.")
             .AtLeast(MicroSeconds(1)).AsSetting("batch timeout", unlessBft)
-            .RelievedBy(Relief::HALVING),
+            .RelievedBy(Relief::HALVING).TriedBothWays(),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
             "Maximum number of transactions in a block.").AsSetting("transactions per block")
-            .RelievedBy(Relief::HALVING, {"consensus"}).AsLimit(),
+            .RelievedBy(Relief::HALVING, {"consensus", "pipeline", "replication", "thread"})
+            .TriedFor({"pipeline", "replication", "thread"}).AsLimit(),
         Own("fabric.BatchSize.AbsoluteMaxBytes", Form::SIZE, "10MB",
             "Maximum size of a transaction that an orderer accepts. With BFT, this is also the "
             "maximum total size of the transactions in a block.")
@@ -255,6 +256,7 @@ DescribeFabric()
             "Duration of a tick, which is Raft's unit of time.")
             .OnlyWith(withRaft).RelievedBy(Relief::HALVING)
             .AsSetting("unit of Raft's election timeout", IfFaults)
+            .TriedBothWays().TriedFor({"leader-elected"})
             .AtLeast(MilliSeconds(1)), // every orderer has an event at each tick
         Own("fabric.EtcdRaft.ElectionTick", Form::COUNT, "10",
             "Election timeout: the minimum number of ticks without a message from the leader "
@@ -275,7 +277,7 @@ DescribeFabric()
             "Maximum time that the BFT leader waits for a full block. The time is measured from "
             "when the orderers agreed on the previous block, not from the arrival of the first "
             "transaction.").AtLeast(MilliSeconds(1)).AsSetting("batch timeout")
-            .RelievedBy(Relief::HALVING),
+            .RelievedBy(Relief::HALVING).TriedBothWays(),
         smartBft("RequestBatchMaxCount", Form::COUNT, "",
             "This key has no effect, as in Fabric: fabric.BatchSize.MaxMessageCount overrides "
             "it.").Optional(),
@@ -289,14 +291,16 @@ DescribeFabric()
         smartBft("RequestPoolSize", Form::COUNT, "100000",
             "Maximum number of transactions that wait in a BFT orderer's request pool. The default "
             "is from Fabric's sample configuration. If you load a configtx.yaml that has no "
-            "SmartBFT section, the default is 400.").RelievedBy(Relief::DOUBLING),
+            "SmartBFT section, the default is 400.").RelievedBy(Relief::DOUBLING)
+            .TriedFor({"pool-full"}),
         smartBft("RequestForwardTimeout", Form::TIME, "2s",
             "Time after which a follower forwards a waiting transaction to the leader.")
             .AtLeast(MilliSeconds(1)),
         smartBft("RequestComplainTimeout", Form::TIME, "20s",
             "If a transaction is still not ordered this long after a follower forwarded it to the "
             "leader, the follower requests a view change (a new leader).").AtLeast(MilliSeconds(1))
-            .AsSetting("timeout for a complaint", IfFaults).RelievedBy(Relief::HALVING),
+            .AsSetting("timeout for a complaint", IfFaults).RelievedBy(Relief::HALVING)
+            .TriedBothWays().TriedFor({"complaint"}),
         smartBft("RequestAutoRemoveTimeout", Form::TIME, "180s",
             "An orderer drops a transaction that is still not ordered this long after its "
             "RequestComplainTimeout expired.")
@@ -313,7 +317,7 @@ DescribeFabric()
             "If a follower receives no message from the leader for this long, it requests a view "
             "change (a new leader).")
             .AtLeast(MilliSeconds(1)).AsSetting("heartbeat timeout", IfFaults)
-            .RelievedBy(Relief::HALVING),
+            .RelievedBy(Relief::HALVING).TriedBothWays().TriedFor({"complaint"}),
         smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
             "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout. The "
             "leader sends at most one heartbeat per second.").UpTo(10'000),
@@ -404,7 +408,8 @@ DescribeFabric()
         Attribute("fabric.gossip.propagatePeerNum", "FabricPeer", "PropagatePeerNum")
             .OnlyWith({{"fabric.gossip.enabled", "true"}}).AsLimit(),
         Attribute("fabric.gossip.pvtData.pullRetryThreshold", "FabricPeer", "PullRetryThreshold")
-            .RelievedBy(Relief::HALVING).Needs(privateData).AsTimer(),
+            .RelievedBy(Relief::HALVING).Needs(privateData).AsTimer()
+            .TriedBothWays().TriedFor({"private-data-missing"}),
         Attribute("fabric.gossip.pvtData.transientstoreMaxBlockRetention",
             "FabricPeer", "TransientstoreMaxBlockRetention").Needs(privateData).AsLimit(),
         Attribute("fabric.gossip.pvtData.pushAckTimeout", "FabricPeer", "PushAckTimeout")

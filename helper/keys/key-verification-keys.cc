@@ -73,7 +73,7 @@ DescribeKeyVerification()
             .RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("keyVerification.verificationTimeout", "MtpExperiment", "VerificationTimeout")
             .OnlyWith({{"keyVerification.verification.type", "none", true}})
-            .RelievedBy(Relief::HALVING).AsTimer(),
+            .RelievedBy(Relief::HALVING).AsTimer().TriedBothWays().TriedFor({"answer-missing"}),
         Attribute("keyVerification.operationTimeout", "MtpExperiment", "OperationTimeout")
             .AsTimer(),
         Attribute("keyVerification.freshness", "MtpExperiment", "Freshness").AsTimer(),
@@ -106,12 +106,14 @@ DescribeKeyVerification()
             "up the key's hash on the ledger. none: keys are not verified. Short form: "
             "`verification: quorum`.")
             .WithChoices({"broadcast", "quorum", "cached", "digest", "ledger", "none"})
-            .OrOwn(OWN_VERIFICATIONS.kind).RelievedByChange("broadcast", "quorum"),
+            .OrOwn(OWN_VERIFICATIONS.kind).RelievedByChange("broadcast", "quorum")
+            .TriedFor({"answer-missing"}),
         OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
         Attribute("keyVerification.verification.witnesses", "QuorumVerification", "Witnesses")
             .OnlyWith({quorum, cached})
             .OnlyWith({quorum, {"keyVerification.verification.underlying", "quorum"}})
-            .AsSetting("number of witnesses").RelievedBy(Relief::HALVING),
+            .AsSetting("number of witnesses").RelievedBy(Relief::HALVING)
+            .TriedFor({"answer-missing"}),
         Attribute("keyVerification.verification.timeToLive", "CachedVerification", "TimeToLive")
             .OnlyWith({cached}).AsSetting("lifetime of a cached verification")
             .RelievedBy(Relief::DOUBLING).AsTimer(),

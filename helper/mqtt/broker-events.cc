@@ -55,6 +55,12 @@ BrokerEvents::GetWindows()
 }
 
 void
+BrokerEvents::SetUnconfigured()
+{
+    m_dropFields = EventFields().Cause(BrokerWindows::UNCONFIGURED);
+}
+
+void
 BrokerEvents::Watch(Ptr<ListenBacklog> backlog)
 {
     backlog->TraceConnectWithoutContext("Overflowed", MakeSink<bool>([this](bool isSyn) {
@@ -159,7 +165,7 @@ BrokerEvents::HandleDropped(const std::string& clientId, const MqttPublish& publ
         m_events.Add(m_node,
                      "message-dropped",
                      "of " + publish.topic + " for " + DescribeClient(clientId),
-                     EventFields().Peer(clientId).Count(1));
+                     EventFields(m_dropFields).Peer(clientId).Count(1));
     }
 }
 
@@ -217,7 +223,7 @@ BrokerEvents::Finish()
                          "message-dropped",
                          std::to_string(dropped - MOST_TOLD) + " more for " +
                              DescribeClient(clientId),
-                         EventFields().Peer(clientId).Count(dropped - MOST_TOLD));
+                         EventFields(m_dropFields).Peer(clientId).Count(dropped - MOST_TOLD));
         }
     }
 }

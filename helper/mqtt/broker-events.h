@@ -41,6 +41,9 @@ class BrokerEvents
 
     BrokerWindows& GetWindows(); //!< which the events of the in-flight limits name
 
+    /// Says that the broker has mosquitto's default limits, which its drops then name as the cause.
+    void SetUnconfigured();
+
     void Watch(Ptr<ListenBacklog> backlog); //!< the broker's; its overflows have one row at the end
 
     /// Also reports the messages for which the queue of the bridge to @p remote has no room.
@@ -65,6 +68,7 @@ class BrokerEvents
     EventLog& m_events;
     BrokerWindows m_windows;
     std::string m_node;
+    EventFields m_dropFields;                  //!< that all its drops have
     std::map<std::string, uint64_t> m_dropped; //!< messages, by client
     uint64_t m_overflows{0};                   //!< segments that the backlog has dropped
     uint64_t m_syns{0};                        //!< of these

@@ -14,12 +14,6 @@ namespace ns3
 namespace iotledger
 {
 
-std::string
-BrokerWindows::GetRelief(const std::string& key)
-{
-    return key == UNCONFIGURED ? "" : key;
-}
-
 BrokerWindows::BrokerWindows(Ptr<const MqttBroker> broker)
     : m_broker(broker)
 {

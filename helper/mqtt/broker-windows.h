@@ -31,9 +31,6 @@ class BrokerWindows
     /// Stands for mosquitto's default, at a broker that this key does not select.
     static constexpr const char* UNCONFIGURED = "mqtt.configuredBrokers";
 
-    /// @return @p key for waits.csv: empty if a larger value does not raise the limit.
-    static std::string GetRelief(const std::string& key);
-
     explicit BrokerWindows(Ptr<const MqttBroker> broker); //!< knows the keys of its own limits
 
     void Set(const MqttWindow& window, const std::string& key);

@@ -101,7 +101,7 @@ DescribeMqtt()
             "The brokers to which the limits, persistence, users and access control list in this "
             "section apply. Other brokers have mosquitto's default limits, and admit every client. "
             "Default: the bridged brokers if mqtt.config has a bridge, and otherwise all brokers.")
-            .Optional().AsLimit(),
+            .Optional().AsLimit().RelievedByChange("", "broker*"),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith(shipped)
             .AsCost("broker's cost per packet", IfChanged),
         Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith(shipped)
@@ -112,12 +112,13 @@ DescribeMqtt()
             .AsCost("broker's cost per subscription", IfChanged),
         Attribute("mqtt.threads", "MqttBroker", "Threads").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections")
-            .RelievedBy(Relief::DOUBLING).AsLimit(),
+            .RelievedBy(Relief::DOUBLING).AsLimit().TriedFor({"connect-refused"}),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
             "Listen backlog: the number of connections that can wait for the broker to accept "
             "them. As in Linux, the actual limit is this value plus one. Additional clients get no "
             "response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no "
-            "limit.").FromZero().RelievedBy(Relief::DOUBLING).AsLimit(),
+            "limit.").FromZero().RelievedBy(Relief::DOUBLING).AsLimit()
+            .TriedFor({"backlog-overflow"}),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}})
             .AsCost("broker's cost to accept a connection"),
@@ -166,7 +167,7 @@ DescribeMqtt()
         Attribute("mqtt.upgradeOutgoingQos", "MqttBrokerOptions", "UpgradeOutgoingQos").Optional()
             .AsLimit(),
         Attribute("mqtt.allowDuplicateMessages", "MqttBrokerOptions", "AllowDuplicateMessages")
-            .Optional().AsLimit(),
+            .Optional().AsLimit().RelievedByChange("false", "true"),
         Attribute("mqtt.allowZeroLengthClientId", "MqttBrokerOptions", "AllowZeroLengthClientId")
             .Optional().AsLimit(),
         Attribute("mqtt.useUsernameAsClientId", "MqttBrokerOptions", "UseUsernameAsClientId")
@@ -275,15 +276,18 @@ DescribeMqtt()
         Attribute("mqtt.keepAlive", "MqttClient", "KeepAlive")
             .AsSetting("keep-alive interval", ifIdlenessMatters)
             .RelievedBy(Relief::HALVING,
-                        {"ping-timeout", "server-silent", "client-silent", "energy"}).AsTimer(),
+                        {"ping-timeout", "server-silent", "client-silent", "energy"}).AsTimer()
+            .TriedBothWays().TriedFor({"nat-timeout"}),
         Attribute("mqtt.connectTimeout", "MqttClient", "ConnectTimeout").AsTimer(),
         Attribute("mqtt.sendMaximum", "MqttClient", "SendMaximum").RelievedBy(Relief::DOUBLING)
             .AsLimit(),
         Attribute("mqtt.reconnectDelay", "MqttClient", "ReconnectDelay")
             .AsSetting("first wait before reconnecting", ifLosingConnections)
-            .RelievedBy(Relief::HALVING).AsTimer(),
+            .RelievedBy(Relief::HALVING).AsTimer()
+            .TriedBothWays().TriedFor({"connection-restored"}),
         Attribute("mqtt.maxReconnectDelay", "MqttClient", "MaximumReconnectDelay")
-            .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).RelievedBy(Relief::HALVING).AsTimer(),
+            .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).RelievedBy(Relief::HALVING).AsTimer()
+            .TriedBothWays().TriedFor({"connection-restored"}),
         Attribute("mqtt.reconnectJitter", "MqttClient", "ReconnectJitter")
             .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).AsTimer(),
         Attribute("mqtt.noDelay", "MqttClient", "NoDelay") // and the broker's
@@ -342,7 +346,10 @@ DescribeMqtt()
             {"peer",
                 "The intended recipient. Empty if a disconnected client or bridge dropped its own "
                 "QoS 0 messages."},
-            {"count", "Number of messages."}}},
+            {"count", "Number of messages."},
+            {"cause",
+                "mqtt.configuredBrokers if that key does not select the broker, which then has "
+                "mosquitto's default limits. Empty for any other node."}}},
         {"backlog-overflow",
             "The broker's listen backlog was full during the run, so TCP segments of connecting "
             "clients were dropped. The event is written at the end of the run.", {

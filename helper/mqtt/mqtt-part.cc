@@ -83,7 +83,7 @@ ListClientWindowKeys(const ScenarioPoint& scenario,
         // MQTT 3.1.1 has no Receive Maximum.
         const bool isBrokers =
             outline && outline->protocolVersion == 5 && outline->sendMaximum >= window.messages;
-        keys.push_back(isBrokers ? BrokerWindows::GetRelief(window.key) : "mqtt.sendMaximum");
+        keys.push_back(isBrokers ? window.key : "mqtt.sendMaximum");
     }
     return keys;
 }
@@ -473,6 +473,10 @@ MqttPart::Watch(std::size_t number)
     }
     m_events.push_back(
         std::make_shared<BrokerEvents>(m_network.events, broker.program, environment.name));
+    if (!m_settings->IsConfigured(environment.name))
+    {
+        m_events.back()->SetUnconfigured();
+    }
     if (broker.backlog)
     {
         m_events.back()->Watch(broker.backlog);

@@ -333,6 +333,10 @@ class MqttSection : public Section
         {
             printed.PutPath("mqtt.bridge.protocolVersion", ScenarioValue::MakeScalar("5"));
         }
+        if (!point.Find("mqtt.allowDuplicateMessages"))
+        {
+            printed.PutPath("mqtt.allowDuplicateMessages", ScenarioValue::MakeScalar("false"));
+        }
     }
 
     void ListTimers(const ScenarioPoint& point, TimerList& timers) const override

@@ -203,7 +203,7 @@ DescribeNetwork()
             "reject, but the NAT also sends a reset to both ends as soon as the timeout expires.")
             .WithChoices({"drop", "reject", "reset"}).Needs(Nat()).AsTimer(),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue")
-            .RelievedBy(Relief::DOUBLING).AsLimit(),
+            .RelievedBy(Relief::DOUBLING).AsLimit().TriedFor({"sending-drops", "receiving-drops"}),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate")
             .AsCost("backbone rate", IfChanged).RelievedBy(Relief::DOUBLING),
         Attribute("network.trunk.delay", "NetworkTopology", "TrunkDelay").AsCost("backbone delay")
@@ -211,7 +211,7 @@ DescribeNetwork()
         Attribute("network.trunk.loss", "NetworkTopology", "TrunkLoss")
             .AsCost("backbone packet loss", IfChanged).RelievedBy(Relief::HALVING),
         Attribute("network.trunk.queue", "NetworkTopology", "TrunkQueue")
-            .RelievedBy(Relief::DOUBLING).AsLimit(),
+            .RelievedBy(Relief::DOUBLING).AsLimit().TriedFor({"trunk-drops"}),
         Attribute("network.mtu", "NetworkTopology", "Mtu").InBytes().AsLimit(),
         Attribute("network.tcp.sendBuffer", "TcpTransport", "SendBuffer").InBytes()
             .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).Needs(HostWithoutBuffer())
@@ -220,7 +220,7 @@ DescribeNetwork()
             .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).Needs(HostWithoutBuffer())
             .AsLimit(),
         Attribute("network.tcp.minRto", "TcpTransport", "MinRto").RelievedBy(Relief::HALVING)
-            .Needs(TcpConnection()).AsTimer(),
+            .Needs(TcpConnection()).AsTimer().TriedBothWays(),
         Attribute("network.tcp.delAckTimeout", "TcpTransport", "DelAckTimeout")
             .Needs(TcpConnection()).AsTimer(),
         Attribute("network.tcp.quickAck", "TcpTransport", "QuickAck").Optional()

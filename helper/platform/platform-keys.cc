@@ -87,7 +87,7 @@ DescribePlatform()
             .OnlyWith({hasGateways})
             .OnlyWith({{"platform.gateways.batchSize", "1", true}})
             .AsSetting("batch timeout of a gateway", ifBatching).RelievedBy(Relief::HALVING)
-            .AsTimer(),
+            .AsTimer().TriedBothWays(),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls that an MQTT gateway makes for incoming "
             "MQTT requests and messages; the rest are queued. Each service request, or batch of "

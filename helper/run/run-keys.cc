@@ -402,11 +402,14 @@ WaitRow::Describe()
             "throttle, window, private-data, verification, socket, duty and unread are those of "
             "load.csv. The others "
             "are cpu (tasks that wait for a core or their thread), fan-out (a broker's deliveries "
-            "behind other deliveries), thread (transactions that wait for a Raft orderer's "
+            "behind other deliveries), duplicate-check (the part of that wait that mosquitto's "
+            "check for duplicates causes, by its share of the costs), "
+            "thread (transactions that wait for a Raft orderer's "
             "thread), replication and consensus (for Raft's or BFT's agreement on earlier "
             "blocks), batch (for their block to be cut, or for an MQTT gateway's batch), pipeline "
             "(for a peer to validate and commit blocks, one at a time), calls (for an MQTT "
-            "gateway's earlier calls of the ledger), retransmission (data that TCP sends again), "
+            "gateway's earlier calls of the ledger), retransmission (data that TCP sends again, "
+            "and the expired timers of authentications over UDP), "
             "delay (the propagation delay of a link, as a service time), radio (for a radio to "
             "wake up or join its network), boot (for a board to wake up), sleep (readings of a "
             "sleeping publisher, for their batch), connection (messages of an MQTT client, for its "
@@ -420,7 +423,8 @@ WaitRow::Describe()
             "the most."),
         Column("arrivals", &Row::arrivals, "",
             "Number of tasks, packets, messages or transactions, including those that did not "
-            "wait, except for the kinds socket, unread, connection and offline. At message level, packets that are sent together count as one."),
+            "wait, except for the kinds socket, unread, connection and offline, and for expired "
+            "timers. At message level, packets that are sent together count as one."),
         Column("waited_s", &Row::waited, "s", "Sum of their waiting times."),
         Column("served_s", &Row::served, "s",
             "Sum of their service times; 0 for a queue that only holds work back."),

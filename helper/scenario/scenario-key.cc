@@ -208,6 +208,22 @@ ScenarioKey::RelievedByChange(std::string from, std::string to) const
 }
 
 ScenarioKey
+ScenarioKey::TriedFor(std::vector<std::string> reasons) const
+{
+    ScenarioKey key = *this;
+    key.m_traits.triedFor = std::move(reasons);
+    return key;
+}
+
+ScenarioKey
+ScenarioKey::TriedBothWays() const
+{
+    ScenarioKey key = *this;
+    key.m_traits.isTriedBothWays = true;
+    return key;
+}
+
+ScenarioKey
 ScenarioKey::Needs(const KeyNeed& need) const
 {
     ScenarioKey key = *this;

@@ -102,11 +102,14 @@ struct KeyTraits
 {
     KeyLoad load{KeyLoad::NONE};
     KeyRelief relief{KeyRelief::NONE};
-    std::string from; //!< the value that KeyRelief::CHANGE replaces
+    std::string from; //!< the value that KeyRelief::CHANGE replaces; empty: any other
     std::string to;   //!< the value that replaces it
 
     /// The kinds of waits.csv and the cause codes that need the opposite of DOUBLING or HALVING.
     std::vector<std::string> reversedFor;
+
+    std::vector<std::string> triedFor{}; //!< see ScenarioKey::TriedFor
+    bool isTriedBothWays{false};         //!< see ScenarioKey::TriedBothWays
 };
 
 /// Why a value that a node takes may still change no result of a run. @ingroup iot-ledger
@@ -204,6 +207,16 @@ class ScenarioKey
 
     /// Declares that a key without a number is relieved by replacing one value with another.
     ScenarioKey RelievedByChange(std::string from, std::string to) const;
+
+    /// Declares what makes the key a candidate for advice, in addition to the rows of waits.csv and
+    /// the causes that name it. Call this after declaring the relief.
+    /// @param reasons events, cause codes, kinds of waits.csv (if that wait is the longest),
+    /// KIND-drops (if a queue of that kind dropped packets), or slow-clients
+    ScenarioKey TriedFor(std::vector<std::string> reasons) const;
+
+    /// Declares a timer that can be too short as well as too long. The advice and `find` try the
+    /// direction of its relief first, and then the other. Call this after declaring the relief.
+    ScenarioKey TriedBothWays() const;
 
     /// Says what a node must have to take the key's value; each call adds a demand. A value that
     /// no node takes is warned of, and left out of parameters.csv. @param need a static object

@@ -96,7 +96,8 @@ DescribeTraffic()
             .OnlyWith({{"sleep", "true"}}).AsSetting("readings per wake-up")
             .RelievedBy(Relief::HALVING, {"energy"}),
         Attribute("traffic.publishers[].awakeTimeout", "TelemetryPublisher", "AwakeTimeout")
-            .OnlyWith({{"sleep", "true"}}).RelievedBy(Relief::DOUBLING).AsTimer(),
+            .OnlyWith({{"sleep", "true"}}).RelievedBy(Relief::DOUBLING).AsTimer()
+            .TriedBothWays().TriedFor({"offline-undelivered", "offline-unconnected"}),
     };
     section.events = {
         {"telemetry-lost",

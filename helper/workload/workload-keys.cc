@@ -67,7 +67,7 @@ DescribeWorkload()
         Own("workload.workers", Form::COUNT, "1",
             "Number of worker processes that generate the load, as in Caliper. The clients are "
             "divided among the workers.")
-            .UpTo(MOST_WORKERS).RelievedBy(Relief::DOUBLING),
+            .UpTo(MOST_WORKERS).RelievedBy(Relief::DOUBLING).TriedFor({"slow-clients"}),
         Own("workload.clients", Form::COUNT, "10",
             "Total number of Fabric clients that send the workload. Each client has its own "
             "connections and, unless workload.identities is less than this number, its own "

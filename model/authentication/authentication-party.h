@@ -48,7 +48,9 @@ class AuthenticationObserver
                                  std::size_t after,
                                  const HostTimes& times) = 0;
 
-    virtual void HandleRetransmission(uint32_t session) = 0; //!< a timer has expired
+    /// A timer has expired. @param timeout for how long it ran
+    virtual void HandleRetransmission(uint32_t session, Time timeout) = 0;
+
     virtual void HandleFailure(uint32_t session, Failure failure) = 0;
 
     /// A TLS handshake is complete at both ends. @param connected when its TCP connection was

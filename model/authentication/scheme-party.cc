@@ -446,7 +446,7 @@ SchemeParty::PlanRetransmission(uint32_t number,
         }
         if (m_settings->observer)
         {
-            m_settings->observer->HandleRetransmission(number);
+            m_settings->observer->HandleRetransmission(number, delay);
         }
         Submit(std::nullopt, GetWriteCost(repeated), [this, number, repeated] {
             Send(number, repeated);

@@ -72,6 +72,8 @@ struct MqttBrokerTotals
     QueueTotals outbox; //!< deliveries of QoS 1 and 2, for the window of a connected client
     QueueTotals offline; //!< deliveries to a session without a connection, until it has one
     std::map<MqttWindow, MqttWindowTotals> windows{};
+    Time deliveryCosts{}; //!< of all deliveries, at a speed of 1
+    Time checkCosts{};    //!< their part that went into the check for duplicates
 };
 
 /**

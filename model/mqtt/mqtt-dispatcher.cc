@@ -342,6 +342,8 @@ MqttDispatcher::GetTotals() const
         sums.fanOut += totals.fanOut;
         sums.outbox += totals.outbox;
         sums.offline += totals.offline;
+        sums.deliveryCosts += totals.deliveryCosts;
+        sums.checkCosts += totals.checkCosts;
         for (const auto& [window, ofWindow] : totals.windows)
         {
             sums.windows[window] += ofWindow;

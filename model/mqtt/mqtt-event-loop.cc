@@ -111,11 +111,14 @@ MqttEventLoop::StartDelivery()
         return false;
     }
     Time cost = comparisons > 0 ? m_handlers.comparisonCost(comparisons) : Time();
+    MqttBrokerTotals& totals = m_deliveries.GetTotals();
+    totals.checkCosts += cost;
     if (hasDelivery)
     {
         const uint64_t bytes = m_deliveries.GetBytes().GetSize();
         cost += m_handlers.deliveryCost(m_deliveries.GetPublish(), bytes);
     }
+    totals.deliveryCosts += cost;
     Run(hasDelivery ? Task::DELIVERY : Task::QUEUEING, cost);
     return true;
 }

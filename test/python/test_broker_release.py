@@ -170,7 +170,7 @@ def test_the_limit_of_an_importing_bridge_is_named(settings: dict[str, object], 
     result = run(BURST, {**bridged, **settings})
 
     assert name_limits(result) == {key}
-    assert list_wait_keys(result, "outbox") == {"" if key == "configuredBrokers" else f"mqtt.{key}"}
+    assert list_wait_keys(result, "outbox") == {f"mqtt.{key}"}
 
 
 @pytest.mark.parametrize(

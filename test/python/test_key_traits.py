@@ -54,7 +54,8 @@ VARIANTS = [
     "  scheduling: { delayProbability: 0.1, handlingDelay: 2ms, answerDelay: 2ms }",
     "traffic: { publishers: { count: 1 } }\n"
     "wifi: { hall: { nodes: publisher1, powerSave: true, dtim: 4 } }",
-    "traffic: { publishers: { count: 1 } }\nmqtt: { bridgedBrokers: 1, bridges: "
+    "traffic: { publishers: { count: 1 } }\nmqtt: { bridgedBrokers: 1, "
+    "configuredBrokers: broker1, bridges: "
     "[{ protocolVersion: 5, maxPacketSize: 1MB, receiveMaximum: 10 }] }",
     "storage: { streaming: { cameras: { count: 1 } } }\n"
     "platform: { providers: { services: a, storage: streaming }, applications: { service: a } }",
@@ -212,6 +213,15 @@ def test_each_key_of_the_recorded_waits_has_a_relief(name, settings):
 )
 def test_a_key_is_relieved_from_its_present_value(text, key, reason, expected):
     assert relieve(text, key, reason) == (expected[0], {key: expected[1:]})
+
+
+@pytest.mark.parametrize(
+    "factor, how, after", [(0.5, "double", "2s"), (10, "change", "100ms"), (0.1, "change", "10s")]
+)
+def test_a_timer_is_relieved_by_any_factor_in_both_directions(factor, how, after):
+    relief = _core.relieve(il.Scenario.parse(SENSORS).core, "mqtt.reconnectDelay", "", factor)
+
+    assert (relief.how, relief.changes[0].before, relief.changes[0].after) == (how, "1s", after)
 
 
 @pytest.mark.parametrize(

@@ -110,16 +110,16 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "network.link.delay": {"relief": "halve"},
     "network.link.loss": {"relief": "halve"},
     "network.link.natTimeout": {"relief": "double"},
-    "network.link.queue": {"relief": "double"},
+    "network.link.queue": {"relief": "double", "tried_for": "sending-drops receiving-drops"},
     "network.trunk": {"relief": "fields"},
     "network.trunk.rate": {"relief": "double"},
     "network.trunk.delay": {"relief": "halve"},
     "network.trunk.loss": {"relief": "halve"},
-    "network.trunk.queue": {"relief": "double"},
+    "network.trunk.queue": {"relief": "double", "tried_for": "trunk-drops"},
     "network.tcp": {"relief": "fields"},
     "network.tcp.sendBuffer": {"relief": "double"},
     "network.tcp.receiveBuffer": {"relief": "double"},
-    "network.tcp.minRto": {"relief": "halve"},
+    "network.tcp.minRto": {"relief": "halve", "ways": "both"},
     "network.tcp.initialCwnd": {"relief": "double"},
     "network.links[].downRate": {"relief": "double"},
     "network.links[].jitter": {"relief": "halve"},
@@ -155,29 +155,29 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "fabric.consensusParameters": {"shape": "free"},
     "fabric.chaincodeParameters": {"shape": "free"},
     "fabric.chaincodes.*.chaincodeParameters": {"shape": "free"},
-    "fabric.BatchTimeout": {"relief": "halve"},
+    "fabric.BatchTimeout": {"relief": "halve", "ways": "both"},
     "fabric.BatchSize": {"relief": "fields"},
-    "fabric.BatchSize.MaxMessageCount": {"relief": "halve", "reversed_for": "consensus"},
+    "fabric.BatchSize.MaxMessageCount": {"relief": "halve", "reversed_for": "consensus pipeline replication thread", "tried_for": "pipeline replication thread"},
     "fabric.BatchSize.AbsoluteMaxBytes": {"relief": "halve", "reversed_for": "envelope-too-large"},
     "fabric.BatchSize.PreferredMaxBytes": {"relief": "halve"},
     "fabric.cutRuleParameters": {"shape": "free"},
     "fabric.EtcdRaft": {"relief": "fields"},
-    "fabric.EtcdRaft.TickInterval": {"relief": "halve"},
+    "fabric.EtcdRaft.TickInterval": {"relief": "halve", "tried_for": "leader-elected", "ways": "both"},
     "fabric.EtcdRaft.MaxInflightBlocks": {"relief": "double"},
     "fabric.SmartBFT": {"relief": "fields"},
-    "fabric.SmartBFT.RequestBatchMaxInterval": {"relief": "halve"},
+    "fabric.SmartBFT.RequestBatchMaxInterval": {"relief": "halve", "ways": "both"},
     "fabric.SmartBFT.RequestMaxBytes": {"relief": "double"},
-    "fabric.SmartBFT.RequestPoolSize": {"relief": "double"},
-    "fabric.SmartBFT.RequestComplainTimeout": {"relief": "halve"},
-    "fabric.SmartBFT.LeaderHeartbeatTimeout": {"relief": "halve"},
+    "fabric.SmartBFT.RequestPoolSize": {"relief": "double", "tried_for": "pool-full"},
+    "fabric.SmartBFT.RequestComplainTimeout": {"relief": "halve", "tried_for": "complaint", "ways": "both"},
+    "fabric.SmartBFT.LeaderHeartbeatTimeout": {"relief": "halve", "tried_for": "complaint", "ways": "both"},
     "fabric.validatorPoolSize": {"relief": "double"},
     "fabric.limits": {"relief": "fields"},
     "fabric.limits.endorserService": {"relief": "double"},
     "fabric.limits.deliverService": {"relief": "double"},
     "fabric.limits.gatewayService": {"relief": "double"},
     "fabric.gossip.pvtData": {"relief": "fields"},
-    "fabric.gossip.pvtData.pullRetryThreshold": {"relief": "halve"},
-    "workload.workers": {"relief": "double"},
+    "fabric.gossip.pvtData.pullRetryThreshold": {"relief": "halve", "tried_for": "private-data-missing", "ways": "both"},
+    "workload.workers": {"relief": "double", "tried_for": "slow-clients"},
     "workload.clients": {"load": "higher"},
     "workload.rounds": {"load": "unordered"},
     "workload.rounds[].txNumber": {"load": "higher"},
@@ -189,9 +189,10 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "workload.maxTxDuration": {"load": "higher"},
     "workload.operations": {"load": "unordered"},
     "mqtt.bridgedBrokers": {"relief": "double"},
+    "mqtt.configuredBrokers": {"relief": "change"},
     "mqtt.threads": {"relief": "double"},
-    "mqtt.maxConnections": {"relief": "double"},
-    "mqtt.listenBacklog": {"relief": "double"},
+    "mqtt.maxConnections": {"relief": "double", "tried_for": "connect-refused"},
+    "mqtt.listenBacklog": {"relief": "double", "tried_for": "backlog-overflow"},
     "mqtt.maxInflightMessages": {"relief": "double"},
     "mqtt.maxQueuedMessages": {"relief": "double"},
     "mqtt.maxQueuedBytes": {"relief": "double"},
@@ -199,6 +200,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "mqtt.maxKeepAlive": {"relief": "double"},
     "mqtt.maxInflightBytes": {"relief": "double"},
     "mqtt.messageSizeLimit": {"relief": "double"},
+    "mqtt.allowDuplicateMessages": {"relief": "change"},
     "mqtt.rateLimit": {"relief": "fields"},
     "mqtt.rateLimit.publishes": {"relief": "double"},
     "mqtt.rateLimit.deliveries": {"relief": "double"},
@@ -212,10 +214,10 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "mqtt.rateLimit.minKeepAlive": {"relief": "halve"},
     "mqtt.rateLimit.maxKeepAlive": {"relief": "double"},
     "mqtt.rateLimit.sessionExpiry": {"relief": "double"},
-    "mqtt.keepAlive": {"relief": "halve", "reversed_for": "ping-timeout server-silent client-silent energy"},
+    "mqtt.keepAlive": {"relief": "halve", "reversed_for": "ping-timeout server-silent client-silent energy", "tried_for": "nat-timeout", "ways": "both"},
     "mqtt.sendMaximum": {"relief": "double"},
-    "mqtt.reconnectDelay": {"relief": "halve"},
-    "mqtt.maxReconnectDelay": {"relief": "halve"},
+    "mqtt.reconnectDelay": {"relief": "halve", "tried_for": "connection-restored", "ways": "both"},
+    "mqtt.maxReconnectDelay": {"relief": "halve", "tried_for": "connection-restored", "ways": "both"},
     "mqtt.noDelay": {"relief": "change"},
     "mqtt.bridge": {"relief": "fields"},
     "mqtt.bridge.protocolVersion": {"relief": "change"},
@@ -230,14 +232,14 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "keyVerification.duration": {"load": "higher"},
     "keyVerification.rate": {"load": "higher"},
     "keyVerification.queueLimit": {"relief": "double"},
-    "keyVerification.verificationTimeout": {"relief": "halve"},
+    "keyVerification.verificationTimeout": {"relief": "halve", "tried_for": "answer-missing", "ways": "both"},
     "keyVerification.scheduling": {"relief": "fields"},
     "keyVerification.scheduling.handlingDelay": {"relief": "halve"},
     "keyVerification.scheduling.answerDelay": {"relief": "halve"},
     "keyVerification.verification": {"relief": "fields"},
-    "keyVerification.verification.type": {"relief": "change"},
+    "keyVerification.verification.type": {"relief": "change", "tried_for": "answer-missing"},
     "keyVerification.verification.parameters": {"shape": "free"},
-    "keyVerification.verification.witnesses": {"relief": "halve"},
+    "keyVerification.verification.witnesses": {"relief": "halve", "tried_for": "answer-missing"},
     "keyVerification.verification.timeToLive": {"relief": "double"},
     "keyVerification.pairs": {"load": "unordered"},
     "keyVerification.topics": {"load": "unordered"},
@@ -260,7 +262,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "traffic.publishers[].count": {"load": "higher"},
     "traffic.publishers[].payload": {"load": "higher"},
     "traffic.publishers[].batch": {"relief": "halve", "reversed_for": "energy"},
-    "traffic.publishers[].awakeTimeout": {"relief": "double"},
+    "traffic.publishers[].awakeTimeout": {"relief": "double", "tried_for": "offline-undelivered offline-unconnected", "ways": "both"},
     "traffic.publishers[].arrivals": {"load": "unordered"},
     "traffic.publishers[].interval": {"load": "lower"},
     "traffic.publishers[].jitter": {"load": "unordered"},
@@ -278,7 +280,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "storage.streaming.watchTime": {"load": "higher"},
     "platform.duration": {"load": "higher"},
     "platform.gateways": {"relief": "fields"},
-    "platform.gateways.batchTimeout": {"relief": "halve"},
+    "platform.gateways.batchTimeout": {"relief": "halve", "ways": "both"},
     "platform.gateways.maxCalls": {"relief": "double"},
     "platform.providers[].count": {"load": "higher"},
     "platform.providers[].payload": {"load": "higher"},
@@ -302,9 +304,9 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "authentication.duration": {"load": "higher"},
     "authentication.startSpread": {"load": "lower"},
     "authentication.connection": {"relief": "change"},
-    "authentication.timeout": {"relief": "double"},
+    "authentication.timeout": {"relief": "double", "ways": "both"},
     "authentication.udp": {"relief": "fields"},
-    "authentication.udp.retransmissionTimeout": {"relief": "halve"},
+    "authentication.udp.retransmissionTimeout": {"relief": "halve", "ways": "both"},
     "authentication.udp.retransmissions": {"relief": "double"},
     "authentication.udp.receiveBuffer": {"relief": "double"},
     "authentication.arrivals": {"load": "unordered"},
@@ -2699,16 +2701,18 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Kind of queue. The kinds disk, sending, receiving, trunk, channel, inbox, outbox, throttle, "
                 "window, private-data, verification, socket, duty and unread are those of load.csv. The others "
                 "are cpu (tasks that wait for a core or their thread), fan-out (a broker's deliveries behind "
-                "other deliveries), thread (transactions that wait for a Raft orderer's thread), replication and "
-                "consensus (for Raft's or BFT's agreement on earlier blocks), batch (for their block to be cut, "
-                "or for an MQTT gateway's batch), pipeline (for a peer to validate and commit blocks, one at a "
-                "time), calls (for an MQTT gateway's earlier calls of the ledger), retransmission (data that TCP "
-                "sends again), delay (the propagation delay of a link, as a service time), radio (for a radio to "
-                "wake up or join its network), boot (for a board to wake up), sleep (readings of a sleeping "
-                "publisher, for their batch), connection (messages of an MQTT client, for its connection), "
-                "offline (messages in a broker, for their subscriber to connect), scheduling (for a device's "
-                "operating system, in key verification) and receive-buffer (of a UDP socket; it has only drops, "
-                "since the wait of its datagrams counts as cpu)."),
+                "other deliveries), duplicate-check (the part of that wait that mosquitto's check for duplicates "
+                "causes, by its share of the costs), thread (transactions that wait for a Raft orderer's thread),"
+                " replication and consensus (for Raft's or BFT's agreement on earlier blocks), batch (for their "
+                "block to be cut, or for an MQTT gateway's batch), pipeline (for a peer to validate and commit "
+                "blocks, one at a time), calls (for an MQTT gateway's earlier calls of the ledger), "
+                "retransmission (data that TCP sends again, and the expired timers of authentications over UDP), "
+                "delay (the propagation delay of a link, as a service time), radio (for a radio to wake up or "
+                "join its network), boot (for a board to wake up), sleep (readings of a sleeping publisher, for "
+                "their batch), connection (messages of an MQTT client, for its connection), offline (messages in "
+                "a broker, for their subscriber to connect), scheduling (for a device's operating system, in key "
+                "verification) and receive-buffer (of a UDP socket; it has only drops, since the wait of its "
+                "datagrams counts as cpu)."),
             "role": ("text", "", "Role of the nodes, or the name of a Wi-Fi cell."),
             "nodes": ("integer", "", "Number of nodes at which work spent time."),
             "node": (
@@ -2717,8 +2721,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "arrivals": (
                 "integer", "",
                 "Number of tasks, packets, messages or transactions, including those that did not wait, except "
-                "for the kinds socket, unread, connection and offline. At message level, packets that are sent "
-                "together count as one."),
+                "for the kinds socket, unread, connection and offline, and for expired timers. At message level, "
+                "packets that are sent together count as one."),
             "waited_s": ("real", "s", "Sum of their waiting times."),
             "served_s": ("real", "s", "Sum of their service times; 0 for a queue that only holds work back."),
             "drops": (
@@ -3218,6 +3222,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {
             "peer": "The intended recipient. Empty if a disconnected client or bridge dropped its own QoS 0 messages.",
             "count": "Number of messages.",
+            "cause": (
+                "mqtt.configuredBrokers if that key does not select the broker, which then has mosquitto's "
+                "default limits. Empty for any other node."),
         },
     },
     "messages-lost": {

@@ -16,6 +16,7 @@ from functools import cache
 from .described import KEY_TRAITS
 
 ENERGY = "energy"  # the reason for which a key is relieved if a battery has to last longer
+SLOW_CLIENTS = "slow-clients"  # the same if the clients of a workload fall behind their rate
 
 
 class Load(enum.Enum):
@@ -45,6 +46,7 @@ class KeyTraits:
     load: Load = Load.NONE
     relief: Relief = Relief.NONE
     reversed_for: tuple[str, ...] = ()  # the reasons that need the opposite relief
+    is_tried_both_ways: bool = False  # as a timer is, which can be too short or too long
 
     @property
     def is_load(self) -> bool:
@@ -72,7 +74,8 @@ def find_traits(key: str) -> KeyTraits:
             traits = KeyTraits(traits.load)
             continue
         reasons = tuple(row.get("reversed_for", "").split())
-        traits = KeyTraits(Load(row.get("load", "")), Relief(row.get("relief", "")), reasons)
+        load, relief = Load(row.get("load", "")), Relief(row.get("relief", ""))
+        traits = KeyTraits(load, relief, reasons, row.get("ways") == "both")
         if row.get("shape") == "free":  # its keys are the user's, whatever they look like
             break
     return traits
@@ -81,6 +84,11 @@ def find_traits(key: str) -> KeyTraits:
 def list_reversed(reason: str) -> list[str]:
     """Return the keys whose rows declare that a reason needs the opposite of their relief."""
     return [key for key, row in KEY_TRAITS.items() if reason in row.get("reversed_for", "").split()]
+
+
+def list_tried(reason: str) -> list[str]:
+    """Return the keys whose rows declare that a reason, such as an event, makes them candidates."""
+    return [key for key, row in KEY_TRAITS.items() if reason in row.get("tried_for", "").split()]
 
 
 def _find_row(name: str) -> dict[str, str] | None:

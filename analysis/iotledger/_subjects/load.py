@@ -37,6 +37,7 @@ NAMES = {
     "consensus": "BFT ordering at {}",
     "verification": "the verification queue of {}",
     "fan-out": "the delivery queue of {}",
+    "duplicate-check": "mosquitto's check for duplicates at {}",
     "batch": "the block cutter of {}",
     "gateway batch": "the batching of {}",
     "calls": "the limit on concurrent calls of {}",

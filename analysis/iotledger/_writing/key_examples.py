@@ -254,14 +254,24 @@ def _other_quantity(row: Row) -> str:
 
 
 def describe_traits(row: Row) -> str:
-    """Return a sentence that says that a key is a load, or how it is relieved; empty if neither."""
+    """Return the sentences on whether a key is a load, or how it is relieved; empty if neither."""
     if row["load"]:
         heavier = "" if row["load"] == "unordered" else f", which is heavier if {row['load']}"
         return f"This key is a load{heavier}."
+    sentences = [_describe_relief(row)] if row["relief"] else []
+    if row["both_ways"]:
+        sentences.append("If that does not help, it tries both directions.")
+    if row["tried_for"]:
+        sentences.append(f"It is a candidate for: {', '.join(row['tried_for'])}.")
+    return " ".join(sentences)
+
+
+def _describe_relief(row: Row) -> str:
     if row["relief_change"]:
-        return "Advice changes it from {} to {}.".format(*row["relief_change"])
+        before, after = row["relief_change"]
+        return f"Advice changes it {before and f'from {before} '}to {after}."
     if row["reversed_for"]:
         opposite = RELIEFS["halve" if row["relief"] == "double" else "double"]
         reasons = ", ".join(row["reversed_for"])
         return f"Advice {RELIEFS[row['relief']]}, but {opposite} for: {reasons}."
-    return f"Advice {RELIEFS[row['relief']]}." if row["relief"] else ""
+    return f"Advice {RELIEFS[row['relief']]}."

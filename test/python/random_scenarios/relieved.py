@@ -6,15 +6,19 @@
 import random
 
 from iotledger import _core
+from iotledger._base.key_traits import find_traits
 
 KEYS = 8  # of each scenario
+TIMER_FACTORS = (0.1, 0.5, 2, 10)
 
 
 def find_fault(scenario):
     """Return what is wrong with the relief of a few keys; empty: nothing."""
     keys = [row["key"] for row in _core.schema() if row["relief"]]
-    for key in random.Random(scenario.to_yaml()).sample(keys, KEYS):
-        relief = _core.relieve(scenario.core, key)
+    draw = random.Random(scenario.to_yaml())
+    for key in draw.sample(keys, KEYS):
+        factor = draw.choice(TIMER_FACTORS) if find_traits(key).is_tried_both_ways else 2
+        relief = _core.relieve(scenario.core, key, "", factor)
         if not relief:
             continue
         relieved = scenario.copy()
