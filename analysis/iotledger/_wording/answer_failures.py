@@ -10,9 +10,8 @@ from dataclasses import dataclass
 from typing import Any, Sequence
 
 from .._base import causes
-from .._base.described import CAUSES
 from .._base.text import noun
-from .._subjects import balance, failures
+from .._subjects import balance, failures, governing_keys
 from .._subjects.tables import Tables
 from .answer_sentences import Places
 
@@ -41,7 +40,7 @@ def write(tables: Tables, places: Places) -> list[tuple[str, str]]:
     for (kind, how), occurrences in list(kinds.items())[:MOST_KINDS]:
         most = occurrences[0]
         line = f"{most.count:,} {_name_failed(kind, most.count)}: {how}"
-        if kind in of_messages and (key := _find_unnamed_key(how)):
+        if kind in of_messages and (key := _find_unnamed_key(tables, most.point, how)):
             line += f" ({key})"
         if place := _name_place(occurrences, places):
             line += f" ({place})"
@@ -55,10 +54,10 @@ def _name_failed(kind: str, count: int) -> str:
     return re.sub(r"^\w+(?= of | from |$)", lambda nouns: noun(count, nouns[0]), kind)
 
 
-def _find_unnamed_key(cause: str) -> str:
+def _find_unnamed_key(tables: Tables, point: int, cause: str) -> str:
     """Return the key that governs a cause of balance.csv, unless the cause's own text names it."""
-    key: str = CAUSES[causes.CODES[cause]]["key"] if cause in causes.CODES else ""
-    return "" if key in cause else key
+    key = governing_keys.find(tables, point, causes.CODES.get(cause, ""))
+    return "" if key.name in cause else key.describe()
 
 
 def _name_place(occurrences: Sequence[_Occurrence], places: Places) -> str:
