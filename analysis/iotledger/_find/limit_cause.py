@@ -10,14 +10,13 @@ from typing import NamedTuple
 
 from .._base import causes
 from .._base.definitions import BATTERY, UTILIZATIONS
-from .._base.described import CAUSES
 from .._base.key_traits import Relief, find_traits
 from .._base.text import percent
 from .._evaluation.evaluator import among
 from .._judging import candidates
 from .._judging.advice import Advice, Experiment
 from .._judging.outcome import Outcome
-from .._subjects import failures, offline, waits, wifi
+from .._subjects import failures, governing_keys, offline, waits, wifi
 from .._subjects.load import FAMILIES, FULL, Use
 from .._wording import bottleneck
 from . import limit_battery
@@ -84,12 +83,16 @@ def _choose_experiment(advice: Advice) -> Experiment:
 def _from_experiment(outcome: Outcome, experiment: Experiment) -> Cause:
     """Return the resource, queue or limit for which a key was tried that helped."""
     key, see = experiment.key, f"; see {experiment.key}"
+    is_timer = find_traits(key).is_tried_both_ways
     if not experiment.queue:
         failure = _from_failures(outcome, None)
         if failure and failure.key == key:
             return failure
         is_of_clients = outcome.overload and outcome.overload.is_of_clients
-        return Cause("clients" if is_of_clients else "queue", f"the setting {key}", key)
+        kind = "time-out" if is_timer else "clients" if is_of_clients else "queue"
+        return Cause(kind, f"the setting {key}", key)
+    if is_timer:
+        return Cause("time-out", bottleneck.name_queue(experiment) + see, key)
     use = next(iter(_find_relieved(outcome, key)), None)
     kind = QUEUE_KINDS.get(experiment.queue, _family(use) if use else "queue")
     is_capacity = kind in (*FAMILIES, "queue") and experiment.change == "double"
@@ -140,7 +143,7 @@ def _from_failures(over: Outcome, under: Outcome | None) -> Cause | None:
         most = ends.loc[ends["count"].idxmax()]
         code = most["cause_code"] or ("timeout" if most["code"] in TIMEOUTS else "")
     kind = "time-out" if how in TIMEOUTS else FAILURE_KINDS.get(causes.kind_of(code), "failure")
-    key = CAUSES[code]["key"] if code in CAUSES else ""
+    key = governing_keys.find(over.tables, over.point, code).name
     see = f"; see {key}" if key else ""
     return Cause(kind, f"failed {what} with the cause '{how}': {count:,}{see}", key)
 

@@ -46,6 +46,9 @@ __all__ = ["Limit", "Search", "TABLE", "find"]
 MOST_TRIES = 10
 RANGE_STEP = 1.2  # the factor from the limit at which the ends of its range are sought; our choice
 LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected CPU time [s]
+# If so many values of a timer have failed, the search tries these multiples of the first one in the
+# opposite direction; our choice.
+TRIES_BEFORE_TURNING, TURNS = 3, (3, 10, 30)
 
 
 class Search:
@@ -94,6 +97,7 @@ class Search:
             and ENERGY in find_traits(self.key.name).reversed_for
         ):
             is_least = not is_least
+        self._may_turn = least is None and find_traits(self.key.name).is_tried_both_ways
         is_least = is_least if least is None else least
         self._variants = Variants(
             scenario, self.key, fixed, conditions.demand(self.clauses), bool(of_battery)
@@ -129,6 +133,7 @@ class Search:
             variants = self._fitting([self._start], runner)
             while variants:
                 self._try(variants, runner)
+                most += self._turn(runner, most)
                 values = self._next(
                     list(self._history.quick.values()), most - len(self._history.quick)
                 )
@@ -142,6 +147,28 @@ class Search:
             if under and over and not self._history.precision:
                 self._bound(under, over, runner, most)
             return self._conclude(under, over, runner)
+
+    def _turn(self, runner: Runner, most: int) -> int:
+        """Reverse the search for a timer if only values in the opposite direction pass.
+
+        @return the number of tries that went in the wrong direction, and so do not count
+        """
+        history = self._history
+        failed = len(history.quick)
+        if not self._may_turn or any(trial.holds for trial in history.quick.values()):
+            return 0
+        can_go_on = history.can_scale(min(history.quick, key=self._load), 0.5)
+        if failed >= most or (failed < TRIES_BEFORE_TURNING and can_go_on):
+            return 0
+        self._may_turn = False
+        for factor in TURNS:
+            value = self.key.near(self._load(self._load(self._start) * factor))
+            if value not in history.quick:
+                self._try(self._fitting([value], runner), runner)
+            if any(trial.holds for trial in history.quick.values()):
+                history.is_least = not history.is_least
+                return failed - 1
+        return len(history.quick) - failed
 
     def _bound(self, under: Trial, over: Trial, runner: Runner, most: int) -> None:
         """Spends spare tries on values that may be beyond doubt, to narrow the limit's range."""
@@ -475,7 +502,8 @@ def find(
         start: The first value to try. Default: the scenario's value.
         least: Whether to search for the minimum instead. This is the default for keys where a
             higher value makes the condition easier to meet, such as a link's rate, a host's cores
-            or a publisher's interval.
+            or a publisher's interval. For a timer, the default is the direction in which a value
+            passes.
         tries: Maximum number of values to try. If a value passes a short trial but fails the full
             run, the search may try up to `tries` more values.
         as_written: Whether each trial runs the full scenario, with only the key changed. Otherwise
