@@ -359,7 +359,9 @@ def test_a_key_that_leaves_a_queue_growing_does_not_help():
     tried = {experiment.key: experiment for experiment in answer.advice.experiments}
     assert tried["network.link.delay"].measured.value < 0.6 * answer.advice.baseline.value
     assert answer.advice.key is None
-    assert answer.bottleneck.startswith("with 4 sensor nodes, no key that was tried helps")
+    assert answer.bottleneck.startswith(
+        "with 4 sensor nodes, no key that was tried ends the overload; half network.link.delay"
+    )
     assert "The wait for the program of worker1 grows" in answer.bottleneck
 
 

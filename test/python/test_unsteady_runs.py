@@ -235,7 +235,7 @@ def test_find_blames_the_reconnect_delay_for_a_slow_recovery():
 
     limit = il.find(scenario, "faults[0].duration", "max outage.heard < 20s", jobs=1, advice=True)
 
-    assert "mqtt.reconnectDelay" in [tried.key for tried in limit.advice.experiments]
+    assert "mqtt.reconnectDelay" in limit.cause or "mqtt.maxReconnectDelay" in limit.cause
     assert "the results are not monotonic" in limit.text
 
 
@@ -292,7 +292,7 @@ def test_a_closed_loop_that_fills_no_block_is_held_back_by_the_batch_timeout():
 
     found = il.run({**scenario, "require": "throughput > 20"}, advice=True).answer
 
-    assert "half fabric.BatchTimeout (for the block cutter of orderer1)" in said(found)
+    assert "setting fabric.BatchTimeout=200ms (for the block cutter of orderer1)" in said(found)
 
 
 def test_find_blames_the_cause_in_the_balance_for_the_loss_of_an_outage():

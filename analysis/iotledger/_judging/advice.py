@@ -69,6 +69,8 @@ class Experiment:
     """The node at which work spent most time in that queue."""
     error: str = ""
     """Why the run ended without a result, if it did."""
+    improves: bool = False
+    """Whether the figure alone gains 5 %, even if the key does not help."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return its fields in JSON."""
@@ -81,6 +83,7 @@ class Experiment:
             "queue": self.queue or None,
             "node": self.node or None,
             "error": self.error or None,
+            "improves": self.improves,
         }
 
     @classmethod
@@ -92,7 +95,10 @@ class Experiment:
             {key: str(text) for key, text in fields["settings"].items()},
             Measurement.from_dict(fields),
             bool(fields["helps"]),
-            *(str(fields[name] or "") for name in ("queue", "node", "error")),
+            str(fields["queue"] or ""),
+            str(fields["node"] or ""),
+            str(fields["error"] or ""),
+            bool(fields.get("improves")),
         )
 
 
@@ -114,7 +120,9 @@ class Advice:
     baseline: Measurement
     """What these runs have shown without a change."""
     experiments: Sequence[Experiment]
-    """At least one, the best first."""
+    """At least one, the best first. A timer or a limit may have several."""
+    swept: Sequence[str] = ()
+    """The keys that were not tried, because another point of the sweep has that change."""
 
     @property
     def key(self) -> str | None:
@@ -133,6 +141,7 @@ class Advice:
             "is_share": self.is_share,
             "baseline": self.baseline.to_dict(),
             "experiments": [experiment.to_dict() for experiment in self.experiments],
+            "swept": list(self.swept),
         }
 
 
@@ -156,6 +165,7 @@ def load(folder: Path) -> Advice | None:
             bool(fields["is_share"]),
             Measurement.from_dict(fields["baseline"]),
             tuple(map(Experiment.from_dict, fields["experiments"])),
+            tuple(map(str, fields.get("swept", ()))),
         )
     except (OSError, ValueError, LookupError, TypeError, AttributeError, RecursionError):
         return None

@@ -1,31 +1,29 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The keys that are worth a further run, by the recorded waits, drops, delays and recoveries.
+"""The keys that are worth a further run, by what waited, was dropped, failed or fired.
 
-These only set the order of the experiments. Whether a key helps is for a run to show.
+The simulator names them: in waits.csv, in the causes, and in the keys' rows. They only set the
+order of the experiments. Whether a key helps is for a run to show.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from typing import Iterable, Iterator, NamedTuple
+from typing import Callable, Iterable, Iterator, NamedTuple
 
 from .._base import causes, key_traits
 from .._base.definitions import BATTERY, UTILIZATIONS
 from .._base.described import CAUSES
 from .._evaluation.conditions import Term
 from .._evaluation.evaluator import among
+from .._subjects import governing_keys
 from .._subjects.load import FULL, Use
+from .._subjects.waits import RECEIVE_BUFFER, find_overflow
 from .outcome import Outcome
 
 # The kinds of load.csv whose work waits in a queue of another kind in waits.csv.
 QUEUE_KINDS = {"thread": "cpu", "commit": "cpu"}
-# By kind of waits.csv: the key for the number of packets that such a queue holds.
-PACKET_QUEUES = {
-    "trunk": "network.trunk.queue",
-    **dict.fromkeys(("sending", "receiving"), "network.link.queue"),
-}
 
 
 class Candidate(NamedTuple):
@@ -34,22 +32,49 @@ class Candidate(NamedTuple):
     key: str
     queue: str = ""  # the kind of waits.csv in which work spent most time for it
     node: str = ""  # at which it did so
-    cause: str = ""  # or else the reason for which it is declared, such as the code of failures
+    cause: str = ""  # the reason for which it is declared, such as an event or a cause code
+    is_limit: bool = False  # whether it has dropped or refused work
+
+    @property
+    def reason(self) -> str:
+        """What decides the direction in which the key is relieved."""
+        return self.cause or self.queue
+
+    @property
+    def is_timer(self) -> bool:
+        """Whether the key can be too short as well as too long."""
+        return key_traits.find_traits(self.key).is_tried_both_ways
 
 
-def rank(outcome: Outcome, term: Term, loss_keys: Iterable[str]) -> list[Candidate]:
+def rank(
+    outcome: Outcome,
+    term: Term,
+    loss_keys: Iterable[str],
+    can_relieve: Callable[[Candidate], object] = bool,
+) -> list[Candidate]:
     """Return the candidates for a point, in the order in which to try them.
 
     The measures have no common unit, so each gets some of the first places.
 
     @param term the figure that is to improve
     @param loss_keys that make the scenario's links lose packets
+    @param can_relieve whether a declared key applies to the scenario, and so may take such a place
     """
     waits = _rank_waits(outcome)
-    limits = list(_find_limits(outcome))
-    packets = [*_rank_packet_drops(outcome), *map(Candidate, loss_keys)]
+    limits = list(filter(can_relieve, _find_limits(outcome)))
     of_waits = {candidate.key: candidate for candidate in waits}
-    timers = [of_waits.get(key, Candidate(key)) for key in _find_timers(outcome)]
+    fired = [
+        of_waits.get(candidate.key, candidate)
+        for candidate in filter(can_relieve, _find_fired(outcome))
+    ]
+    for_longest = [
+        longest._replace(key=key)
+        for longest in waits[:1]
+        for key in key_traits.list_tried(longest.queue)
+    ]
+    packets = [*_rank_packet_drops(outcome), *map(Candidate, loss_keys)]
+    # A timer that seldom expires adds little to the total wait, but decides a high percentile.
+    timers = [candidate for candidate in waits if candidate.is_timer]
     named = []
     if term.quantity in UTILIZATIONS:
         uses = among(outcome.uses, term.quantity, term.subject.lower())
@@ -59,9 +84,10 @@ def rank(outcome: Outcome, term: Term, loss_keys: Iterable[str]) -> list[Candida
         named = [Candidate(key, cause=key_traits.ENERGY) for key in saving]
     # Work that still waits at the end of a run is not in waits.csv.
     saturated = [find_candidate(outcome, use) for use in outcome.uses[:1] if use.busy >= FULL]
+    first = (*named, *limits[:1], *fired[:1], *waits[:1], *saturated)
+    second = (*limits[1:2], *fired[1:2], *for_longest, *waits[1:2], *packets[:1], *timers[:1])
     ranked: dict[str, Candidate] = {}
-    first = (*named, *limits[:2], *timers[:1], *waits[:2], *saturated, *packets[:1])
-    for candidate in (*first, *timers, *waits, *limits, *packets):
+    for candidate in (*first, *second, *fired, *waits, *limits, *packets):
         ranked.setdefault(candidate.key, candidate)
     return [candidate for candidate in ranked.values() if candidate.key]
 
@@ -89,26 +115,25 @@ def _rank_waits(outcome: Outcome) -> list[Candidate]:
     ]
 
 
-def _rank_packet_drops(outcome: Outcome) -> list[Candidate]:
-    """Return the keys of the queues that had no room for packets, by their drops."""
+def _rank_packet_drops(outcome: Outcome) -> Iterator[Candidate]:
+    """Yield the keys of the queues that had no room for packets, by their drops."""
     rows = outcome.of_point(outcome.tables.waits)
     rows = rows[rows["drops"] > 0].sort_values("drops", ascending=False, kind="stable")
-    keys = rows["kind"].map(PACKET_QUEUES).fillna(rows["key"])
-    return [Candidate(*row) for row in zip(keys, rows["kind"], rows["node"])]
+    for kind, node, own_key in zip(rows["kind"], rows["node"], rows["key"]):
+        for key in key_traits.list_tried(f"{kind}-drops"):
+            yield Candidate(key, kind, node, is_limit=True)
+        yield Candidate(own_key, kind, node)
 
 
-def _find_timers(outcome: Outcome) -> Iterator[str]:
-    """Yield the keys of the timers that a change of leader or a reconnection has waited for."""
+def _find_fired(outcome: Outcome) -> Iterator[Candidate]:
+    """Yield the keys that are declared for the recorded events and causes, the earliest first."""
     events = outcome.events
-    elections = events[events["event"] == "leader-elected"]
-    if (events["event"] == "complaint").any():
-        yield "fabric.SmartBFT.RequestComplainTimeout"
-        yield "fabric.SmartBFT.LeaderHeartbeatTimeout"
-    elif elections.duplicated(["run", "channel"]).any():  # the first precedes the load
-        yield "fabric.EtcdRaft.TickInterval"
-    if (events["event"] == "connection-restored").any():
-        yield "mqtt.reconnectDelay"
-        yield "mqtt.maxReconnectDelay"
+    # The first election of a channel precedes the load.
+    is_repeated = events.duplicated(["run", "channel", "event"])
+    events = events[(events["event"] != "leader-elected") | is_repeated]
+    for reason in (*events["event"].unique(), *count_causes(outcome)):
+        for key in key_traits.list_tried(reason):
+            yield Candidate(key, cause=reason)
 
 
 def count_causes(outcome: Outcome) -> Counter[str]:
@@ -125,10 +150,12 @@ def count_causes(outcome: Outcome) -> Counter[str]:
 
 def _find_limits(outcome: Outcome) -> Iterator[Candidate]:
     """Yield the key of each limit that has dropped, refused or withheld work, the most first."""
+    # An overflow comes first, since it causes the timeouts that follow.
+    if overflow := find_overflow(outcome.tables, outcome.point):
+        yield Candidate(overflow.key, RECEIVE_BUFFER, overflow.node, is_limit=True)
     for code, _ in count_causes(outcome).most_common():
-        if key := CAUSES[code]["key"]:
-            yield Candidate(key, cause=code)
-    if (outcome.events["event"] == "pool-full").any():
-        yield Candidate("fabric.SmartBFT.RequestPoolSize")
+        if key := governing_keys.find(outcome.tables, outcome.point, code).name:
+            yield Candidate(key, cause=code, is_limit=True)
     if outcome.overload and outcome.overload.is_of_clients:
-        yield Candidate("workload.workers")
+        for key in key_traits.list_tried(key_traits.SLOW_CLIENTS):
+            yield Candidate(key, cause=key_traits.SLOW_CLIENTS)

@@ -18,10 +18,12 @@ from .._evaluation.conditions import Term
 from .._subjects.tables import Tables
 from . import selection
 from .advice import Experiment, Measurement
+from .candidates import Candidate
 from .judgment import Judgment, Verdict
 
 SMALLEST_GAIN = 0.05  # of the figure, that counts as help; `sensitivity` has the same threshold
 MORE_LOSS = 0.005  # the share of the operations by which failures may rise by chance; our choice
+STEP, FAR_STEP = 2.0, 10.0  # the factors by which a key is relieved first and then; our choice
 
 
 @dataclass(frozen=True)
@@ -33,6 +35,7 @@ class Goal:
     unit: str
     is_share: bool
     is_lower_better: bool
+    subject: str = ""  # of that metric, which its label names only if the run has several flows
 
 
 def misses_condition(judgment: Judgment) -> bool:
@@ -63,14 +66,17 @@ def choose_goal(tables: Tables, judgment: Judgment, heading: Heading) -> Goal | 
     """Return the figure to improve in the tables of one point, if it has any.
 
     That is the figure of the first clause that fails, or the failure rate if failures break that
-    clause or an overloaded queue sheds work. Otherwise it is the first time among the answer's
-    figures, since a growing queue shows in every time.
+    clause, if an overloaded queue sheds work, or if failures are all that is wrong and there is no
+    condition. Otherwise it is the first time among the answer's figures, since a growing queue
+    shows in every time.
     """
     check = next((check for check in judgment.checks if check.is_broken), None)
     if check:
         is_by_failures = check.fails_by_left_out or not math.isfinite(check.value)
+    elif judgment.overload:
+        is_by_failures = not judgment.overload.growth
     else:
-        is_by_failures = bool(judgment.overload and not judgment.overload.growth)
+        is_by_failures = not judgment.checks and judgment.failures > MORE_LOSS * judgment.ended
     reader = Reader(tables)
     if is_by_failures and judgment.failures:
         if losses := reader.read(conditions.parse_term(LOSS)):
@@ -80,7 +86,12 @@ def choose_goal(tables: Tables, judgment: Judgment, heading: Heading) -> Goal | 
         for metric in evaluator.of(tables).find_judged(clause):
             if metric.label == check.label:
                 return Goal(
-                    clause.term, metric.label, metric.unit, metric.is_share, clause.is_upper
+                    clause.term,
+                    metric.label,
+                    metric.unit,
+                    metric.is_share,
+                    clause.is_upper,
+                    metric.subject,
                 )
         return None
     return next(map(_to_goal, _list_figures(reader, tables, heading)), None)
@@ -98,16 +109,18 @@ def _list_figures(reader: Reader, tables: Tables, heading: Heading) -> Iterator[
 
 def _to_goal(figure: Figure) -> Goal:
     term = conditions.parse_term(figure.entry)
-    return Goal(term, figure.label, figure.unit, figure.is_share, figure.better != HIGHER)
+    is_lower_better = figure.better != HIGHER
+    return Goal(term, figure.label, figure.unit, figure.is_share, is_lower_better, figure.subject)
 
 
 def measure(goal: Goal, tables: Tables, judgment: Judgment) -> Measurement:
     """Return what the tables of one point show."""
     (point,) = tables.runs
-    value = math.nan
-    for metric in evaluator.of(tables).find(goal.term, with_groups=True):
-        if metric.label == goal.label:
-            value = float(metric.evaluate(point, None).number)
+    metrics = evaluator.of(tables).find(goal.term, with_groups=True)
+    # A change can add or remove a flow, as when data is sent only after a verification succeeds.
+    same = [metric for metric in metrics if goal.subject and metric.subject == goal.subject]
+    same = [metric for metric in metrics if metric.label == goal.label] or same
+    value = float(same[0].evaluate(point, None).number) if same else math.nan
     passed = None
     if misses_condition(judgment):
         passed = False
@@ -126,16 +139,26 @@ def measure(goal: Goal, tables: Tables, judgment: Judgment) -> Measurement:
 def is_help(goal: Goal, before: Measurement, after: Measurement) -> bool:
     """Return whether a change passes, ends the overload or improves the figure, without harm.
 
-    While a queue grows, the change also has to slow that growth.
+    While a queue grows, the change also has to slow that growth or let fewer operations fail.
+    If the condition still fails, the end of an overload is not enough: it may be another flow's.
     """
     if after.value is None or is_harm(before, after):
         return False
     if after.passed and before.passed is False:
         return True
-    if before.value is None or (before.is_overloaded and not after.is_overloaded):
+    is_cured = before.is_overloaded and not after.is_overloaded and after.passed is not False
+    if before.value is None or is_cured:
         return True
-    if before.growth and after.growth > (1 - SMALLEST_GAIN) * before.growth:
+    grows_as_fast = before.growth and after.growth > (1 - SMALLEST_GAIN) * before.growth
+    if grows_as_fast and after.loss >= before.loss - MORE_LOSS:
         return False  # the figure leaves out the queue that grows, or has only moved by a constant
+    return is_gain(goal, before, after)
+
+
+def is_gain(goal: Goal, before: Measurement, after: Measurement) -> bool:
+    """Return whether the figure alone is better by enough to count."""
+    if before.value is None or after.value is None:
+        return after.value is not None
     if goal.is_lower_better:
         return before.value - after.value > SMALLEST_GAIN * abs(before.value)
     # A success rate has room only up to 100 %.
@@ -148,6 +171,28 @@ def is_harm(before: Measurement, after: Measurement) -> bool:
     is_newly_overloaded = after.is_overloaded and not before.is_overloaded
     is_newly_failing = bool(before.passed) and after.passed is False
     return is_newly_overloaded or is_newly_failing or after.loss > before.loss + MORE_LOSS
+
+
+def choose_further_steps(
+    goal: Goal, before: Measurement, candidate: Candidate, first: Experiment, is_met: bool
+) -> tuple[float, ...]:
+    """Return the factors by which to relieve a key after its first experiment.
+
+    A timer matters only once it passes some other time, and a limit once it holds a whole burst,
+    so a factor of two may show nothing. A factor below 1 goes in the opposite direction.
+
+    @param is_met whether any first experiment meets the condition
+    """
+    if first.error:
+        return ()
+    if first.helps:
+        is_too_little = candidate.is_timer and before.passed is False and not is_met
+        return (FAR_STEP,) if is_too_little else ()
+    if candidate.is_timer:
+        is_worse = is_harm(before, first.measured) or is_gain(goal, first.measured, before)
+        return (1 / FAR_STEP, 1 / STEP if is_worse else FAR_STEP)
+    # No limit is high enough for a queue that keeps growing.
+    return (FAR_STEP,) if candidate.is_limit and not before.is_overloaded else ()
 
 
 def sort_best_first(

@@ -14,7 +14,7 @@ import tempfile
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from pathlib import Path
-from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
+from typing import Any, Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
 from .. import _core
 from .._base import effort
@@ -26,9 +26,10 @@ from .._base.text import listed
 from .._evaluation import conditions, evaluator
 from .._evaluation.conditions import Clause
 from .._judging import advice as advice_file
-from .._judging import candidates, experiments
+from .._judging import candidates, experiments, swept_changes
 from .._judging.advice import Advice, Experiment, Measurement
 from .._judging.candidates import Candidate
+from .._judging.experiments import Goal
 from .._judging.judgment import Judgment, judge
 from .._judging.outcome import Outcome
 from .._results import merge
@@ -40,6 +41,7 @@ from .scenario import Scenario
 from .sweeps import Plan, SweepError
 
 MOST_KEYS = 4
+MOST_FURTHER_STEPS = 4  # the variants in which some of these keys go farther, or the other way
 # The budget is this share of the estimated CPU time of all runs so far, and at least this time [s].
 # Our choice: a run of a few seconds gets all keys, and a study takes a fifth longer at most.
 BUDGET_SHARE, LEAST_BUDGET = 0.2, 20.0
@@ -95,6 +97,87 @@ class _Variant(NamedTuple):
 
 
 @dataclass
+class _Planner:
+    """Plans the variants of one point, each of them once."""
+
+    baseline: Baseline
+    runs: Sequence[int]
+    out: Path  # the folder of the result
+    options: Mapping[str, Any]  # of `sweeps.make_plan`
+    folders: list[Path] = field(default_factory=list)  # of the variants so far
+    swept: list[str] = field(default_factory=list)  # the keys that it has left to the sweep
+
+    def relieve(
+        self, candidate: Candidate, factor: float = experiments.STEP
+    ) -> _core.KeyRelief | None:
+        """Return the change of a key, if it can be relieved. No load can."""
+        return _core.relieve(self.baseline.scenario.core, candidate.key, candidate.reason, factor)
+
+    def plan(self, steps: Iterable[tuple[Candidate, float]]) -> Iterator[_Variant]:
+        """Yield the variant for each candidate and factor, unless it is invalid or nothing new."""
+        baseline = self.baseline
+        for candidate, factor in steps:
+            relief = self.relieve(candidate, factor)
+            if not relief:
+                continue
+            if key := swept_changes.find_swept_key(baseline.tables.points, baseline.point, relief):
+                self.swept.append(key)
+                continue
+            first = relief.changes[0]
+            folder = self.out / EXPERIMENTS / file_name(f"{first.key}={first.after}")
+            if folder in self.folders:
+                continue
+            try:
+                scenario = variants.vary(baseline.scenario, _list_settings(relief), "advice")
+                plan = variants.make_plan(scenario, folder, self.runs, **self.options)
+            except ValueError:  # as when a shorter delay leaves the partitions no lookahead
+                continue
+            self.folders.append(folder)
+            yield _Variant(candidate, relief, plan)
+
+
+@dataclass(frozen=True)
+class _Comparison:
+    """Compares finished variants with the same runs of the baseline."""
+
+    baseline: Baseline
+    goal: Goal
+    unchanged: Measurement
+    temporary: Path  # a folder for merged tables
+
+    def evaluate(self, variant: _Variant, error: str) -> Experiment:
+        """Return what a variant has shown. @param error of its run; empty if there was none"""
+        candidate, relief, plan = variant
+        measured = Measurement(None)
+        if not error:
+            folders = [Path(task.folder) for task in plan.tasks]
+            after = _read(self.baseline, plan.points[0], folders, self.temporary)
+            measured = experiments.measure(self.goal, *after)
+        return Experiment(
+            relief.key,
+            relief.how,
+            _list_settings(relief),
+            measured,
+            experiments.is_help(self.goal, self.unchanged, measured),
+            candidate.queue,
+            candidate.node,
+            error,
+            experiments.is_gain(self.goal, self.unchanged, measured),
+        )
+
+    def list_further_steps(
+        self, chosen: Sequence[_Variant], tried: Sequence[Experiment]
+    ) -> Iterator[tuple[Candidate, float]]:
+        """Yield the candidates that their first experiments have not settled, with new factors."""
+        is_met = any(experiment.helps and experiment.measured.passed for experiment in tried)
+        for (candidate, _, _), first in zip(chosen, tried):
+            for factor in experiments.choose_further_steps(
+                self.goal, self.unchanged, candidate, first, is_met
+            ):
+                yield candidate, factor
+
+
+@dataclass
 class Experimenter:
     """Makes the further runs."""
 
@@ -125,62 +208,51 @@ class Experimenter:
             goal = experiments.choose_goal(*before, heading)
             if not goal:
                 return None
-            loss_keys = baseline.scenario.core.outline.transport.losses
-            ranked = candidates.rank(Outcome(before.tables), goal.term, loss_keys)
-            count = max(int(min(budget / (cost * len(runs)), MOST_KEYS)), fewest)
-            chosen = list(islice(self._plan(baseline, ranked, runs), count))
-            if not chosen:
-                return None
-            errors = self._run(chosen)
-            if self.is_incomplete:
-                return None
             unchanged = experiments.measure(goal, *before)
-            tried = []
-            for candidate, relief, plan in chosen:
-                measured = Measurement(None)
-                if plan.out not in errors:
-                    folders = [Path(task.folder) for task in plan.tasks]
-                    after = _read(baseline, plan.points[0], folders, Path(temporary))
-                    measured = experiments.measure(goal, *after)
-                experiment = Experiment(
-                    relief.key,
-                    relief.how,
-                    _list_settings(relief),
-                    measured,
-                    experiments.is_help(goal, unchanged, measured),
-                    candidate.queue,
-                    candidate.node,
-                    errors.get(plan.out, ""),
-                )
-                tried.append(experiment)
-        best_first = tuple(experiments.sort_best_first(goal, unchanged, tried))
-        point = baseline.point.number
-        return Advice(point, runs, goal.label, goal.unit, goal.is_share, unchanged, best_first)
+            comparison = _Comparison(baseline, goal, unchanged, Path(temporary))
+            planner = _Planner(baseline, runs, self.out, self.options)
+            loss_keys = baseline.scenario.core.outline.transport.losses
+            ranked = candidates.rank(Outcome(before.tables), goal.term, loss_keys, planner.relieve)
+            count = int(min(budget / (cost * len(runs)), MOST_KEYS + MOST_FURTHER_STEPS))
+            tried = self._experiment(ranked, max(count, fewest), planner, comparison)
+        if not tried or self.is_incomplete:
+            return None
+        remove_experiments(self.out, keep=planner.folders)
+        return Advice(
+            baseline.point.number,
+            runs,
+            goal.label,
+            goal.unit,
+            goal.is_share,
+            unchanged,
+            tuple(experiments.sort_best_first(goal, unchanged, tried)),
+            tuple(dict.fromkeys(planner.swept)),
+        )
 
-    def _plan(
-        self, baseline: Baseline, ranked: Sequence[Candidate], runs: Sequence[int]
-    ) -> Iterator[_Variant]:
-        """Yield the variant of each candidate that can be relieved. No load can."""
-        for candidate in ranked:
-            reason = candidate.queue or candidate.cause
-            relief = _core.relieve(baseline.scenario.core, candidate.key, reason)
-            if not relief:
-                continue
-            first = relief.changes[0]
-            folder = self.out / EXPERIMENTS / file_name(f"{first.key}={first.after}")
-            try:
-                scenario = variants.vary(baseline.scenario, _list_settings(relief), "advice")
-                plan = variants.make_plan(scenario, folder, runs, **self.options)
-            except ValueError:  # as when a shorter delay leaves the partitions no lookahead
-                continue
-            yield _Variant(candidate, relief, plan)
-
-    def _run(self, chosen: Sequence[_Variant]) -> dict[Path, str]:
-        """Make the missing runs. @return the errors of any that failed, by their plans' folders"""
-        plans = [variant.plan for variant in chosen]
-        remove_experiments(self.out, keep=[plan.out for plan in plans])
-        if self.announce:
+    def _experiment(
+        self, ranked: Sequence[Candidate], count: int, planner: _Planner, comparison: _Comparison
+    ) -> list[Experiment]:
+        """Relieve the first keys, and then some of them again. @param count of variants, at most"""
+        first_steps = ((candidate, experiments.STEP) for candidate in ranked)
+        chosen = list(islice(planner.plan(first_steps), min(count, MOST_KEYS)))
+        if chosen and self.announce:
             self.announce(listed([variant.relief.key for variant in chosen]))
+        tried = self._compare(chosen, comparison)
+        further = planner.plan(comparison.list_further_steps(chosen, tried))
+        left = min(count - len(chosen), MOST_FURTHER_STEPS)
+        return [*tried, *self._compare(list(islice(further, left)), comparison)]
+
+    def _compare(self, chosen: Sequence[_Variant], comparison: _Comparison) -> list[Experiment]:
+        """Return what some variants show; nothing if the machine has failed."""
+        errors = self._run([variant.plan for variant in chosen]) if chosen else {}
+        if self.is_incomplete:
+            return []
+        return [
+            comparison.evaluate(variant, errors.get(variant.plan.out, "")) for variant in chosen
+        ]
+
+    def _run(self, plans: Sequence[Plan]) -> dict[Path, str]:
+        """Make the missing runs. @return the errors of any that failed, by their plans' folders"""
         progress = self.progress() if self.progress else None
         try:
             variants.make_runs(plans, self.jobs, progress, self.executor)

@@ -124,8 +124,13 @@ def _describe_stored(
 
 def describe_advice(advice: Advice) -> str:
     """Return what the best two keys gave, or which keys were tried in vain."""
-    finished = [experiment for experiment in advice.experiments if not experiment.error]
-    said = [_describe_outcomes(advice, finished)] if finished else []
+    best_by_key: dict[str, Experiment] = {}
+    for experiment in advice.experiments:
+        if not experiment.error:
+            best_by_key.setdefault(experiment.key, experiment)
+    said = [f"see the table for the effect of {listed(advice.swept)}"] if advice.swept else []
+    if best_by_key:
+        said.append(_describe_outcomes(advice, list(best_by_key.values())))
     for experiment in advice.experiments:
         if experiment.error:
             error = shortened(experiment.error, MOST_LETTERS).rstrip(".")
@@ -134,15 +139,32 @@ def describe_advice(advice: Advice) -> str:
     return ". ".join([said[0], *map(_capitalize, said[1:])])
 
 
+def _describe_no_help(advice: Advice) -> str:
+    """Return that no key helps or, if one has improved the figure, why that is not enough."""
+    baseline = advice.baseline
+    finished = [experiment for experiment in advice.experiments if not experiment.error]
+    no_key = f"no {'other ' if advice.swept else ''}key that was tried"
+    is_overloaded = all(experiment.measured.is_overloaded for experiment in finished)
+    better = next((experiment for experiment in finished if experiment.improves), None)
+    if not better:
+        remains = ", and the overload remains" if is_overloaded else ""
+        return f"{no_key} helps ({advice.figure}: {_write(advice, baseline)}){remains}"
+    verdict = "helps without harm"
+    if baseline.is_overloaded and is_overloaded:
+        verdict = "ends the overload"
+    return (
+        f"{no_key} {verdict}; {describe_change(better)} changes the {advice.figure} from "
+        f"{_write(advice, baseline)} to {_write(advice, better.measured)}"
+        f"{_describe_state(baseline, better.measured, with_verdict=False)}"
+    )
+
+
 def _describe_outcomes(advice: Advice, finished: Sequence[Experiment]) -> str:
     best, *others = finished
     baseline = advice.baseline
     if not best.helps:
         tried = listed([experiment.key for experiment in finished])
-        is_overloaded = all(experiment.measured.is_overloaded for experiment in finished)
-        remains = ", and the overload remains" if is_overloaded else ""
-        figure = f"{advice.figure}: {_write(advice, baseline)}"
-        return f"no key that was tried helps ({figure}){remains}. Tried: {tried}"
+        return f"{_describe_no_help(advice)}. Tried: {tried}"
     queue = name_queue(best)
     text = (
         f"{describe_change(best)}{queue and f' (for {queue})'} changes the {advice.figure} from "
