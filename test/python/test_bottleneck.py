@@ -89,8 +89,8 @@ def test_a_wait_for_private_data_is_named() -> None:
     answer = il.run(scenario, advice=True).answer
 
     assert "the wait for private data at peer1.org1 is 100 % busy" in " ".join(answer.warnings)
-    tried = [experiment.key for experiment in answer.advice.experiments]
-    assert "fabric.gossip.pvtData.pullRetryThreshold" in tried
+    assert answer.advice.key == "fabric.gossip.pvtData.pullRetryThreshold"
+    assert "(for the wait for private data at peer1.org1)" in answer.bottleneck
 
 
 def test_the_keys_with_most_conflicts_are_named() -> None:
@@ -282,6 +282,14 @@ def test_following_the_advice_gains_nearly_as_much_as_the_best_key() -> None:
 
 
 @pytest.mark.long
+@pytest.mark.parametrize("cause", range(len(planted_bottlenecks.CAUSES)))
+def test_the_advice_finds_a_planted_cause_that_is_no_resource(cause: int) -> None:
+    number = planted_bottlenecks.WITH_RESOURCES + cause
+
+    assert planted_bottlenecks.rate_advice(1, number) >= planted_bottlenecks.GOOD
+
+
+@pytest.mark.long
 def test_no_wait_limits_the_throughput_of_a_load_that_gets_through():
     traffic = {"duration": "5s", "publishers": {"interval": "100ms", "payload": "1000B"}}
 
@@ -294,13 +302,15 @@ def test_no_wait_limits_the_throughput_of_a_load_that_gets_through():
 
 
 @pytest.mark.long
-def test_a_short_queue_of_a_link_that_drops_packets_is_tried():
+def test_a_short_queue_of_a_link_that_drops_packets_is_named():
     publishers = {"count": 20, "interval": "2s", "payload": "10KB"}
     scenario = {
         "network.trunk.rate": "10Mbps",
         "traffic": {"duration": "10s", "publishers": publishers},
     }
 
-    advice = il.run({**scenario, "network.trunk.queue": 5}, advice=True).answer.advice
+    short = il.run({**scenario, "network.trunk.queue": 5}, advice=True)
+    ample = il.run({**scenario, "network.trunk.queue": 1000})
 
-    assert "network.trunk.queue" in [experiment.key for experiment in advice.experiments]
+    assert "network.trunk.queue" in short.answer.bottleneck and short.answer.advice.key
+    assert short.telemetry["latency_s"].mean() > ample.telemetry["latency_s"].mean()
