@@ -277,6 +277,17 @@ def test_a_timeout_that_is_shorter_than_a_block_is_no_overload():
     assert judgment.failures > 30 and not judgment.overload
 
 
+@pytest.mark.parametrize("seed", [4, 6])
+def test_a_timeout_that_a_few_transactions_meet_by_chance_is_no_overload(seed):
+    """Only a transaction that arrives just before its block is cut gets its answer in time."""
+    keys = {"fabric.BatchTimeout": "1s", "workload.timeouts.commitStatus": "100ms", "seed": seed}
+
+    judgment = il.run({**MESSAGES, **ledger(5, "poisson", 10, **keys)}).answer.judgments[1]
+
+    assert 0.9 * judgment.ended < judgment.failures < judgment.ended
+    assert not judgment.overload
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("control", ["fixed-rate", "poisson"])
 def test_a_short_round_overloads_a_peer_that_endorses_before_it_commits(control):

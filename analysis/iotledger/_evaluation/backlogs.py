@@ -11,6 +11,7 @@ from typing import Iterator
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from .._base.frames import label_rows, places
 from .._subjects import flows, load, periods, steady
@@ -18,7 +19,7 @@ from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables, once
 from . import stability
 from .flow_balance import SMALLEST_EXCESS, Balance, Curve, find_chance, weigh
-from .intervals import BATCHES
+from .intervals import BATCHES, DECIDING
 from .stability import Spans
 
 # The excess that random arrivals at 70 % load lose with one waiting place (M/D/1/2: 16.4 % lost).
@@ -152,12 +153,27 @@ def _stands(operations: Operations, stretches: Spans, busy: float) -> bool:
         is_last |= (operations.runs == run) & is_late & (operations.begins <= end)
     is_answered = ~operations.is_pending & np.isfinite(operations.latencies)
     latencies = operations.latencies[is_answered & is_last]
-    if not len(latencies):  # the wait has outgrown the timeout, or the rest of the run
-        return bool(is_answered.any() or busy)
+    if not len(latencies):  # the wait may have outgrown the timeout, or the rest of the run
+        return bool(busy) or _has_stopped_answering(operations, is_answered, stretches)
     idle, median = operations.latencies[is_answered].min(), np.median(latencies)
     if busy >= stability.SATURATED or (busy and median > STANDING * idle):
         return True
     return bool(latencies.min() > max(STANDING * idle, median / STANDING))
+
+
+def _has_stopped_answering(
+    operations: Operations, is_answered: NDArray[np.bool_], stretches: Spans
+) -> bool:
+    """Return whether the answered operations began earlier than chance explains.
+
+    A random choice of k operations lies within the first share p of them with a probability of p^k.
+    """
+    is_early = operations.begins <= max((end for _, end in stretches.values()), default=0.0)
+    answered = operations.begins[is_early & is_answered]
+    if not len(answered):
+        return False
+    share = np.mean(operations.begins[is_early] <= answered.max())
+    return bool(share ** len(answered) < 1 - DECIDING)
 
 
 def _waits_longer(operations: Operations) -> bool:
