@@ -26,6 +26,9 @@ namespace
 
 const std::vector<double> LEVELS{0.01, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99};
 
+/// The largest factor that a profile may have. A sample can exceed it on a busy machine.
+constexpr double LARGEST_FACTOR = 1000;
+
 /// @return one line about processor and system.
 std::string
 DescribeHost()
@@ -226,7 +229,7 @@ CalibrationFile::WriteSpread(const std::string& indent,
     std::vector<double> factors;
     for (const auto level : LEVELS)
     {
-        factors.push_back(GetQuantile(sortedFactors, level));
+        factors.push_back(std::min(GetQuantile(sortedFactors, level), LARGEST_FACTOR));
     }
     m_text << indent << "factors: ";
     WriteList(factors);

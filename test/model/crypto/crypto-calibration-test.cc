@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/calibration-file.h"
 #include "ns3/crypto-calibration.h"
 #include "ns3/crypto-profile.h"
 #include "ns3/profile-file.h"
@@ -37,6 +38,17 @@ GetQuickOptions()
     options.rowLimit = MilliSeconds(20);
     options.keygenLimit = MilliSeconds(20);
     return options;
+}
+
+TEST(CalibrationFile, AnInterruptedSampleLeavesTheProfileReadable)
+{
+    const auto path = testing::TempDir() + "interrupted-calibration-test.yaml";
+    CalibrationFile file("busy", 0.1 /* tolerance */);
+    file.BeginOperation("tls-client-full", "");
+    file.AddCost({{1e3, 1e3, 1e3, 1e3, 5e7} /* ns */, 0 /* drift */});
+    std::ofstream(path) << "extends: x86-server\n" << file.ToString();
+
+    EXPECT_TRUE(CryptoProfile::Load(path).Has(Operation::TLS_CLIENT_FULL));
 }
 
 TEST(CryptoCalibration, MeasuresAProfileThatMakesSense)
