@@ -428,7 +428,9 @@ def test_a_grown_sweep_keeps_its_runs(stored, delays):
 @WITH_ADVICE
 def test_the_cost_tables_of_stored_schemes_are_written_again(stored):
     paths = sorted((stored / "result").glob("*-costs.*"))
-    then = [path.read_text(encoding="utf-8") for path in paths]
+    old_caption = "Median times on each party's host."
+    caption = "Median times of the operations on each party's host, without socket costs."
+    then = [path.read_text(encoding="utf-8").replace(old_caption, caption) for path in paths]
 
     assert cli.main(["report", str(stored / "result")]) == 0
 

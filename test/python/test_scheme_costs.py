@@ -23,7 +23,7 @@ from iotledger._subjects import scheme_costs
 # Chiphiko and Kim (IJCNC 15(6), 2023) the sizes of the third, 3,072 bits in all.
 PUBLISHED = """
 network: { fidelity: message }
-hosts: { drone: { operations: { "<puf>_&": 0.12ms } } }
+hosts: { drone: { profile: x86-server, operations: { "<puf>_&": 0.12ms } } }
 authentication:
   parties: { drone: 2, station: 1 }
   duration: 2s
