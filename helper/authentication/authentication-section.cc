@@ -372,6 +372,10 @@ class AuthenticationSection : public Section
         point.GetSettings<RunLength>().AddLoad(duration, point.GetTime(duration).GetSeconds());
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.durations["authentication"] = GetSecondsOf(point, duration);
+        if (!point.Find(AUTHENTICATION + "startSpread")) // which happens once in a run
+        {
+            outline.steadySections.insert("authentication");
+        }
         outline.loads.push_back(DescribeAuthenticationLoad(settings.arrivals));
     }
 

@@ -139,7 +139,6 @@ class DevicesSection : public Section
         load += point.Find("devices.startTime") ? point.GetTime("devices.startTime") : Time();
         point.GetSettings<RunLength>().AddLoad("devices.duration", load.GetSeconds());
         outline.durations["devices"] = GetSecondsOf(point, "devices.duration");
-        outline.statefulSections.insert("devices");
     }
 
     void Check(ScenarioPoint& point) const override

@@ -332,9 +332,13 @@ class KeyVerificationSection : public Section
         }
         // The other strategies remember keys, signatures or hashes.
         const std::set<std::string> memoryless{"broadcast", "quorum", "ledger", "none"};
-        if (!settings.load || memoryless.count(point.FindText(KEYS + "verification.type")) == 0)
+        if (!settings.load)
         {
             outline.statefulSections.insert("keyVerification");
+        }
+        else if (memoryless.count(point.FindText(KEYS + "verification.type")) > 0)
+        {
+            outline.steadySections.insert("keyVerification");
         }
         NodePlan::Declare(point, std::move(nodes));
         NodePlan::Declare(point,

@@ -363,10 +363,9 @@ class PlatformSection : public Section
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.platformGateways = point.GetCount("platform.gateways.count");
         outline.recordsMessages = true;
-        if (IsPlatformStateful(point))
-        {
-            outline.statefulSections.insert("platform");
-        }
+        auto& sections =
+            IsPlatformStateful(point) ? outline.statefulSections : outline.steadySections;
+        sections.insert("platform");
         if (platform.OnlyForwards())
         {
             if (point.FindWritten("platform.duration"))

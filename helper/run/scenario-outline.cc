@@ -126,6 +126,13 @@ OutlineScenario(const ScenarioPoint& point)
     }
     outline.hasRealCrypto = point.FindText("crypto.execution") == "real";
     outline.transport = OutlineTransport(point);
+    for (const auto& [section, seconds] : outline.durations)
+    {
+        if (outline.steadySections.count(section) == 0)
+        {
+            outline.statefulSections.insert(section);
+        }
+    }
     RelateLoads(outline);
     return outline;
 }

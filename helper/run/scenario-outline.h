@@ -125,8 +125,11 @@ struct ScenarioOutline
     std::optional<LedgerOutline> ledger;
     ServeOutline serve;
     double warmUp{0}; //!< [s] of results.warmUp; 0 if that is not set
-    /// The sections whose loads fill a cache or a ledger that later work reads, or have times of
-    /// their own. A longer run of these is another experiment.
+    /// The sections that declare that a longer `duration` gives only more of the same: their loads
+    /// fill no cache or ledger that later work reads, and have no times of their own.
+    std::set<std::string> steadySections;
+    /// The sections with which a longer run is another experiment. OutlineScenario adds each one
+    /// that has a duration and is not steady; a section without a duration adds itself.
     std::set<std::string> statefulSections;
     std::vector<ScenarioLoad> loads; //!< in the order of their sections
     /// Whether subscribers or gateways turn messages into transactions, a flow of their own.

@@ -425,13 +425,16 @@ class TrafficSection : public Section
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.durations["traffic"] = GetSecondsOf(point, DURATION);
         outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
+        // A load with a start time may begin with a backlog, while its clients still connect.
+        bool isSteady = !point.Find("traffic.startTime");
         for (const auto& group : point.GetEntries("traffic.subscribers"))
         {
             outline.recordsMessages |= group.Find("anchorEvery") != nullptr;
-            if (!group.FindText("operation").empty()) // the default one only creates new keys
-            {
-                outline.statefulSections.insert("traffic");
-            }
+            isSteady &= group.FindText("operation").empty(); // the default one creates new keys
+        }
+        if (isSteady)
+        {
+            outline.steadySections.insert("traffic");
         }
         if (traffic.HasQos())
         {

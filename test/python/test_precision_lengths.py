@@ -115,6 +115,15 @@ def test_loads_with_a_cache_or_with_other_lengths_are_not_steady():
         assert steady(*scenarios) == ()
 
 
+def test_a_load_with_a_start_of_its_own_is_not_steady():
+    steps = [{"from": "sensor", "to": "server", "size": "60B"}]
+    keys = {"parties": {"sensor": 3, "server": 1}, "schemes": {"ours": steps}}
+
+    assert steady({"authentication": keys}) == ("authentication",)
+    assert steady({"authentication": {**keys, "startSpread": "0s"}}) == ()
+    assert steady({**QUEUE, "traffic.startTime": "0s"}) == ()
+
+
 def test_a_limit_on_the_rounds_prevents_lengthening_only_some():
     capped = core({**ledger("item"), "workload.maxTxNumber": 50})
 
