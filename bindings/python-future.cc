@@ -7,7 +7,9 @@
 #include "python-run.h"
 
 #include "ns3/device-node.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/event-impl.h"
+#include "ns3/simulation.h"
 #include "ns3/simulator.h"
 
 #include <stdexcept>
@@ -440,13 +442,17 @@ ViewText(const py::object& text)
 py::object
 MakeSleep(PythonRun& run, const py::object& toSeconds)
 {
-    return MakeFunction<3>([&run, isOpen = run.Watch(), toSeconds](PyObject* const* arguments) {
+    const auto name = Check(PyUnicode_InternFromString("name"));
+    return MakeFunction<3>([&run, isOpen = run.Watch(), toSeconds, name](
+                               PyObject* const* arguments) {
         const auto seconds = PyFloat_CheckExact(arguments[0])
                                  ? py::reinterpret_borrow<py::object>(arguments[0])
                                  : Check(PyObject_CallOneArg(toSeconds.ptr(), arguments[0]));
         const Time time = PythonRun::ToTime(PyFloat_AsDouble(seconds.ptr()));
-        if (isOpen() && run.Use())
+        if (auto* simulation = isOpen() ? run.Use() : nullptr)
         {
+            const auto node = Check(PyObject_GetAttr(arguments[1], name.ptr()));
+            simulation->GetNetwork().draws->AddSleep(std::string(ViewText(node)), time);
             Simulator::Schedule(time, Ptr<EventImpl>(Create<WakeUp>(arguments[2], arguments[1])));
             g_step.sleep = arguments[2];
         }

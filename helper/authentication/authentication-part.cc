@@ -11,6 +11,7 @@
 #include "ns3/authentication-section.h"
 #include "ns3/cell-station.h"
 #include "ns3/counted.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/freezer.h"
 #include "ns3/mqtt-carrier.h"
 #include "ns3/mqtt-network.h"
@@ -258,6 +259,7 @@ class AuthenticationPart : public SimulationPart
             const auto schedule =
                 m_arrivals.emplace_back(Arrivals{CreateObject<ArrivalSchedule>()}).schedule;
             m_settings.arrivals.ConfigureArrivals(*schedule, device.name);
+            m_network.draws->WatchArrivals(*schedule, device.name);
             stream += schedule->AssignStreams(stream);
         }
         return stream - first;

@@ -9,6 +9,7 @@
 #include "ns3/boolean.h"
 #include "ns3/counted.h"
 #include "ns3/devices-rows.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/freezer.h"
 #include "ns3/key-verification-part.h"
 #include "ns3/message-tracker.h"
@@ -242,6 +243,7 @@ DevicePart::InstallDevice(Device& device, int64_t stream)
         });
     }
     m_recorder.Watch(node, group.name);
+    m_network.draws->WatchProgram(node, *client, name);
     const auto getLoad = [&device] {
         const Time wait = std::max(device.node->GetUnread().wait, device.loop->GetWait());
         return ResourceLoad{Time(), wait};

@@ -7,6 +7,7 @@
 #include "key-verification-part.h"
 
 #include "ns3/device-scheduling.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/key-verification-section.h"
 #include "ns3/load-course.h"
 #include "ns3/message-tracker.h"
@@ -385,6 +386,7 @@ KeyVerificationPart::MakeLoadCourse(std::unique_ptr<ExperimentCourse> protocol)
         const auto& name = m_devices.GetDeviceEnvironments()[number - 1].name;
         auto schedule = CreateObject<ArrivalSchedule>();
         settings.load.value().ConfigureArrivals(*schedule, name);
+        m_network.draws->WatchArrivals(*schedule, name);
         course->AddSender(device, schedule);
 
         const auto sender = device->GetSender();

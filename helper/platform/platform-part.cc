@@ -7,6 +7,7 @@
 #include "platform-part.h"
 
 #include "ns3/counted.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/freezer.h"
 #include "ns3/key-verification-part.h"
 #include "ns3/mqtt-part.h"
@@ -355,6 +356,7 @@ PlatformPart::InstallApplication(std::size_t number, int64_t stream)
 {
     auto& [member, group, schedule, program] = m_applications[number];
     group->ConfigureArrivals(*schedule, member.name);
+    m_network.draws->WatchArrivals(*schedule, member.name);
     if (member.link)
     {
         program = m_gateways.AddApplication(member, *group, number);

@@ -5,6 +5,7 @@
  */
 
 #include "ns3/cost-rows.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/event-row.h"
 #include "ns3/run-rows.h"
 #include "ns3/section-description.h"
@@ -164,9 +165,32 @@ DescribeResults()
                       ProfileRow::Describe(),
                       PropertyRow::Describe(),
                       ChargeRow::Describe(),
-                      WorkRow::Describe()};
+                      WorkRow::Describe(),
+                      DrawRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     return section;
+}
+
+const ResultTable&
+DrawRow::Describe()
+{
+    using Row = DrawRow;
+    // clang-format off
+    static const auto table = DescribeTable("draws", ResultTable::Join::APPEND,
+        "One row for each random draw that decides when a node sends. The node's operations that "
+        "begin after it, until its next draw, are one independent trial. Only a run with bursts, "
+        "device programs or a plug-in for arrivals has this table.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("node", &Row::node, "", "The sender."),
+        Column("time_s", &Row::time, "s", "When it began to wait for what was drawn."),
+        Column("kind", &Row::kind, "",
+            "What was drawn: burst, sleep (of a program, or a gap from a plug-in) or message (the "
+            "wait for one, if the program does not sleep repeatedly). A wait counts only if no "
+            "other wait of the node has its length. If waits vary little, one row stands for as "
+            "many as move the node's phase by half a cycle."),
+    });
+    // clang-format on
+    return table;
 }
 
 const ResultTable&

@@ -8,6 +8,7 @@
 
 #include "ns3/access-links.h"
 #include "ns3/battery-recorder.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/energy-meter.h"
 #include "ns3/fault-groups.h"
 #include "ns3/flow-transport.h"
@@ -275,6 +276,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr)),
       description(std::make_shared<NetworkDescription>(said)),
       omissions(std::make_shared<OmissionRecorder>(*this)),
+      draws(std::make_shared<DrawRecorder>()),
       m_targets(std::make_shared<FaultTargets>(said.GetNodeNames(), &said))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));

@@ -35,6 +35,7 @@ namespace iotledger
 class AccessLinks;
 class BatteryRecorder;
 class BoardSleep;
+class DrawRecorder;
 class EnergyMeters;
 class FaultTargets;
 class NetworkDescription;
@@ -122,6 +123,7 @@ struct SharedNetwork
     std::shared_ptr<BatteryRecorder> batteries; //!< null: there are none, or no programs yet
     std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
     std::shared_ptr<OmissionRecorder> omissions; //!< parts tell it what they leave out
+    std::shared_ptr<DrawRecorder> draws;         //!< parts have it watch their senders
 
   private:
     std::shared_ptr<FaultTargets> m_targets;

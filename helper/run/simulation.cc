@@ -11,6 +11,7 @@
 #include "ns3/battery-recorder.h"
 #include "ns3/charge-table.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
 #include "ns3/host-buffers.h"
@@ -399,6 +400,7 @@ Simulation::Finish()
         table.Write(m_folder + "/" + name + ".csv");
     }
     m_network.events.Write(m_folder);
+    m_network.draws->Write(m_folder, m_network.run, *m_network.description);
     m_network.resources->GetTable().Write(m_folder + "/resources.csv");
     load.Write(m_folder + "/load.csv");
     m_network.load.GetWaits().GetTable().Write(m_folder + "/waits.csv");

@@ -9,6 +9,7 @@
 #include "ns3/boolean.h"
 #include "ns3/broker-waits.h"
 #include "ns3/counted.h"
+#include "ns3/draw-recorder.h"
 #include "ns3/freezer.h"
 #include "ns3/message-tracker.h"
 #include "ns3/mqtt-part.h"
@@ -325,6 +326,7 @@ TrafficPart::InstallPublisher(const Environment& environment,
 {
     auto schedule = CreateObject<ArrivalSchedule>();
     group.ConfigureArrivals(*schedule, environment.name);
+    m_network.draws->WatchArrivals(*schedule, environment.name);
     auto publisher = CreateObject<TelemetryPublisher>();
     group.Configure(*publisher);
     const auto board =

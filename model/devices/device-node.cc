@@ -126,7 +126,11 @@ DeviceNode::GetTypeId()
                             .AddTraceSource("OperationEnded",
                                             "The outcome of an operation is known",
                                             MakeTraceSourceAccessor(&DeviceNode::m_operationEnded),
-                                            "ns3::iotledger::DeviceNode::OperationCallback");
+                                            "ns3::iotledger::DeviceNode::OperationCallback")
+                            .AddTraceSource("SleepBegan",
+                                            "The program has called After or DeepSleep",
+                                            MakeTraceSourceAccessor(&DeviceNode::m_sleepBegan),
+                                            "ns3::iotledger::DeviceNode::SleepCallback");
     return tid;
 }
 
@@ -234,6 +238,7 @@ DeviceNode::DeepSleep(Time duration,
            "verification stay connected and cannot sleep");
     Demand(!m_requests.isSleeping, "one deep sleep at a time");
     m_requests.isSleeping = m_isRunning;
+    m_sleepBegan(duration);
     Disconnect(
         timeout,
         [this, duration, asleep = Guard(std::move(asleep)), awake = Guard(std::move(awake))] {
@@ -247,6 +252,7 @@ void
 DeviceNode::After(Time delay, std::function<void()> done)
 {
     Demand(!delay.IsStrictlyNegative(), "a time from 0");
+    m_sleepBegan(delay);
     Simulator::Schedule(delay, [done = Guard(std::move(done))] { done(); });
 }
 

@@ -289,6 +289,7 @@ class DeviceNode : public Object, public Crashable
     typedef void (*PublishedCallback)(const Publication& publication);
     typedef void (*RecordedCallback)(const Row& row);
     typedef void (*OperationCallback)(const DeviceOperation& operation);
+    typedef void (*SleepCallback)(Time duration);
 
   protected:
     void DoDispose() override;
@@ -388,6 +389,7 @@ class DeviceNode : public Object, public Crashable
     TraceSource<const Row&> m_recorded;
     TraceSource<const DeviceOperation&> m_operationBegan;
     TraceSource<const DeviceOperation&> m_operationEnded;
+    TraceSource<Time> m_sleepBegan;
 };
 
 } // namespace iotledger

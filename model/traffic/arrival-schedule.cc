@@ -10,6 +10,7 @@
 #include "ns3/string.h"
 
 #include <cmath>
+#include <utility>
 
 namespace ns3
 {
@@ -66,7 +67,15 @@ ArrivalSchedule::GetTypeId()
                           "Mean pause between two bursts (only with `arrivals: bursts`).",
                           TimeValue(Minutes(9)),
                           MakeTimeAccessor(&ArrivalSchedule::m_pause),
-                          MakeTimeChecker(Time()));
+                          MakeTimeChecker(Time()))
+            .AddTraceSource("BurstDrawn",
+                            "The next message begins a burst",
+                            MakeTraceSourceAccessor(&ArrivalSchedule::m_burstDrawn),
+                            "ns3::iotledger::ArrivalSchedule::TimeTracedCallback")
+            .AddTraceSource("GapGiven",
+                            "A plug-in has given the time of the next message",
+                            MakeTraceSourceAccessor(&ArrivalSchedule::m_gapGiven),
+                            "ns3::iotledger::ArrivalSchedule::TimeTracedCallback");
     return tid;
 }
 
@@ -108,7 +117,7 @@ ArrivalSchedule::Next()
 {
     if (m_source)
     {
-        return m_source();
+        return NextFromSource();
     }
     if (m_arrivals == "periodic")
     {
@@ -122,6 +131,17 @@ ArrivalSchedule::Next()
                     "ArrivalSchedule::Arrivals is '"
                         << m_arrivals << "', expected periodic, poisson, bursts or recorded");
     return m_arrivals == "poisson" ? m_next += Draw(m_interval) : NextInBurst();
+}
+
+Time
+ArrivalSchedule::NextFromSource()
+{
+    const Time due = m_source();
+    if (due != Time::Max())
+    {
+        m_gapGiven(due - std::exchange(m_next, due));
+    }
+    return due;
 }
 
 Time
@@ -149,6 +169,7 @@ ArrivalSchedule::NextInBurst()
     {
         m_next = m_burstEnd + Draw(m_pause);
         m_burstEnd = m_next + Draw(m_burstLength);
+        m_burstDrawn(m_next);
     }
     return m_next;
 }

@@ -10,6 +10,7 @@
 #include "ns3/nstime.h"
 #include "ns3/object.h"
 #include "ns3/random-variable-stream.h"
+#include "ns3/trace-source.h"
 
 #include <cstdint>
 #include <functional>
@@ -64,7 +65,11 @@ class ArrivalSchedule : public Object
     /// @return when the next message is due, counted from the start; Time::Max() if none is left.
     Time Next();
 
+    /// The time of a burst's first message, or the gap before a message.
+    typedef void (*TimeTracedCallback)(Time time);
+
   private:
+    Time NextFromSource();
     Time NextPeriodic();
     Time NextInBurst();
     Time Draw(Time mean); //!< @return exponentially distributed
@@ -80,6 +85,8 @@ class ArrivalSchedule : public Object
     uint64_t m_count{0}; //!< of messages so far
     Time m_next;         //!< of the last message; periodic: without its jitter
     Time m_burstEnd;
+    TraceSource<Time> m_burstDrawn;
+    TraceSource<Time> m_gapGiven;
 };
 
 } // namespace iotledger

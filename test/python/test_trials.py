@@ -210,3 +210,133 @@ def test_each_draw_of_the_families_has_other_parameters():
     first, second = (known_families.draw(random.Random(seed)) for seed in (1, 2))
 
     assert all(one.truths != other.truths for one, other in zip(first, second))
+
+
+def bursts_of_readers(**keys):
+    """A burst loads the server to 80 %, and two that overlap overload it."""
+    steps = [
+        {"from": "reader", "to": "server", "size": "60B"},
+        {"from": "server", "time": "40ms", "to": "reader", "size": "60B"},
+    ]
+    arrivals = {"arrivals": "bursts", "interval": "50ms", "burstLength": "3s", "pause": "120s"}
+    authentication = {
+        "parties": {"reader": 2, "server": 1},
+        **arrivals,
+        "duration": "5min",
+        "udp": {"retransmissionTimeout": "20s"},
+        "schemes": {"ours": steps},
+        **keys,
+    }
+    return {**MESSAGE_LEVEL, "seed": 2, "authentication": authentication}
+
+
+def count_trials(scenario, term, **options):
+    result = il.run({**MESSAGE_LEVEL, **scenario, "answer": [term]}, **options)
+    return result, result.answer.figures[0].evaluated[1]
+
+
+BURSTS = {"arrivals": "bursts", "interval": "100ms", "burstLength": "1s", "pause": "1000s"}
+
+
+@pytest.mark.parametrize("has_draws", [True, False])
+@pytest.mark.parametrize(
+    "scenario, term, table, sender, begin",
+    [
+        (
+            {"traffic": {"duration": "1h", "publishers": {"count": 3, **BURSTS}}},
+            "p99 latency",
+            *("telemetry", "publisher", "sent_s"),
+        ),
+        (
+            bursts_of_readers(**BURSTS, duration="1h"),
+            "p99 latency",
+            *("authentications", "node", "start_s"),
+        ),
+    ],
+)
+def test_a_burst_is_one_trial(scenario, term, table, sender, begin, has_draws, monkeypatch):
+    """A result of an earlier release has no draws."""
+    if not has_draws:
+        monkeypatch.setattr("iotledger._subjects.trials.DRAWS", "absent")
+
+    result, value = count_trials(scenario, term)
+
+    gaps = getattr(result, table).groupby(sender)[begin].diff()
+    bursts = (~np.isclose(gaps, 0.1)).sum()
+    assert value.trials == bursts < value.count / 4 and not value.has_phases
+
+
+@pytest.mark.long
+def test_the_bursts_of_key_verification_are_trials():
+    keys = {"devices": 3, "registration": "provisioned", "payload": "100B", "duration": "1h"}
+
+    result, value = count_trials({"keyVerification": {**keys, **BURSTS}}, "p99 pubcheck latency")
+
+    assert set(result.draws["kind"]) == {"burst"}
+    assert value.trials == (len(result.draws) - 3) < value.count / 4  # the last lie beyond the end
+
+
+@pytest.mark.long
+def test_precision_does_not_take_fifty_lucky_bursts_for_thousands_of_trials():
+    """By Lindley's recursion, the p99 latency is 1.28 s. The first ten runs have no overlap."""
+    answer, check = first_check(bursts_of_readers(), "p99 latency < 100ms", precision=0.05)
+
+    assert not check.passed and not answer.sentences[0].startswith("Yes")
+
+
+@pytest.mark.long
+def test_precision_only_repeats_a_storm():
+    """The 100 first authentications take up to 2 s, and are a quarter of all: the p95 is 1.7 s."""
+    storm = bursts_of_readers(arrivals="poisson", interval="10s", duration="30s", startSpread="0s")
+    keys = storm["authentication"]
+    del keys["burstLength"], keys["pause"]
+    keys["parties"]["reader"], keys["schemes"]["ours"][1]["time"] = 100, "20ms"
+
+    answer = il.run({**storm, "answer": ["p95 latency"]}, precision=0.05).answer
+
+    assert answer.stage.endswith("runs of 30 s")
+    assert answer.figures[0].values[1] == pytest.approx(1.7, rel=0.1)
+
+
+def test_each_random_sleep_of_a_program_is_a_trial_and_so_is_each_reply():
+    async def thermostat(node):
+        await node.subscribe(f"set/{node.number}", qos=1)
+        while True:
+            await node.sleep(node.random.exponential(2))
+            with node.operation("ask", timeout="1s"):
+                node.publish("ask", node.number, qos=1)
+                await node.receive()
+
+    async def controller(node):
+        await node.subscribe("ask", qos=1)
+        while request := await node.receive():
+            await node.compute("10ms")
+            node.publish(f"set/{request.text}", "21.5", qos=1)
+
+    devices = {
+        "duration": "14s",
+        "thermostat": {"program": thermostat, "count": 100, "startDelay": "2s"},
+        "controller": {"program": controller},
+    }
+    condition = "ask loss < 1% and controller loss < 5%"
+
+    result = il.run({**MESSAGE_LEVEL, "devices": devices, "require": condition})
+
+    assert [(check.passed, check.caveat) for check in result.answer.checks[1]] == [(True, "")] * 2
+    assert set(result.draws["kind"]) == {"sleep", "message"}
+
+
+@pytest.mark.parametrize("jitter, expected", [(0.0, 2), (0.001, 2), (0.025, 2 * 200 / 12)])
+def test_sleeps_that_vary_little_give_a_trial_once_they_have_moved_the_phase(jitter, expected):
+    """Sleeps of 100 ± 25 ms have a deviation of 14.4 ms, so 12 of them have one of 50 ms."""
+
+    async def meter(node):
+        while True:
+            node.publish("meter", node.random.random(), qos=1)
+            await node.sleep(0.1 + node.random.uniform(-jitter, jitter))
+
+    devices = {"duration": "20s", "startSpread": "0s", "meter": {"program": meter, "count": 2}}
+
+    _, value = count_trials({"devices": devices}, "p99 meter.publish latency")
+
+    assert value.trials == pytest.approx(expected, rel=0.15) and value.has_phases is (expected == 2)

@@ -1662,6 +1662,24 @@ TABLES: dict[str, dict[str, Any]] = {
                 "two endorsers' results."),
         },
     },
+    "draws": {
+        "row": (
+            "One row for each random draw that decides when a node sends. The node's operations that begin after "
+            "it, until its next draw, are one independent trial. Only a run with bursts, device programs or a "
+            "plug-in for arrivals has this table."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "node": ("text", "", "The sender."),
+            "time_s": ("real", "s", "When it began to wait for what was drawn."),
+            "kind": (
+                "text", "",
+                "What was drawn: burst, sleep (of a program, or a gap from a plug-in) or message (the wait for "
+                "one, if the program does not sleep repeatedly). A wait counts only if no other wait of the node "
+                "has its length. If waits vary little, one row stands for as many as move the node's phase by "
+                "half a cycle."),
+        },
+    },
     "events": {
         "row": (
             "One row per event, such as a fault, an attack or its detection, a lost connection, a leader "

@@ -108,6 +108,7 @@ class Result:
     messages = _described("messages")
     checks = _described("checks")
     capacities = _described("capacities")
+    draws = _described("draws")
 
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         """Opens the finished result in a folder.
