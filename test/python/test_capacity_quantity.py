@@ -381,7 +381,7 @@ def test_a_lower_bound_is_over_n_everywhere_and_ties_with_higher_values(run, sea
     assert [figure["is_lower_bound"] for figure in figures_of(printed)] == [False, True]
     assert figures_of(printed)[1]["interval"] == [500.0, None]
     assert list(result.answer.chosen) == [1, 2]
-    assert "do not distinguish it from over 500 per second" in said
+    assert "do not separate 700 per second with 1 core from over 500 per second" in flat(said)
     assert [row[-2] for row in result.answer.table.rows] == ["700", "over 500"]
     names = result.summary["quantity"]
     assert list(names[names.str.contains("capacity")]) == [

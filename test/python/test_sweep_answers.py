@@ -77,6 +77,23 @@ SWEEPS = {
         [runs(0.07), runs(0.4)],
         {"answer": ["p99 latency"], "best": "lowest p99 latency"},
     ),
+    "too-few-values-at-each-size": (
+        {"design": ["a", "b", "c"], DEVICES: ["3", "30"]},
+        [runs(0.6), runs(0.35), runs(0.5), runs(0.45), runs(0.55), runs(0.7)],
+        {"answer": ["p99 latency"], "best": "lowest p99 latency among design"},
+    ),
+    "tie-with-other-values": (
+        {"design": ["a", "b", "c"], DEVICES: ["3", "30"]},
+        [
+            runs(0.19, 0.2, 0.21),
+            runs(0.3, 0.38, 0.46),
+            runs(0.8, 0.8, 0.8),
+            runs(0.37, 0.33, 0.29),
+            runs(0.9, 0.9, 0.9),
+            runs(0.9, 0.9, 0.9),
+        ],
+        {"best": "lowest mean latency among design"},
+    ),
     "wide-but-different": ({"design": ["a", "b"]}, [runs(1, 4, 7), runs(13, 47, 85)], LOWEST),
     "fast-but-lossy": ({"design": ["a", "b"]}, [[[0.1, "lost"] * 10], runs(0.3)], LOWEST),
     "fastest-fails": (

@@ -40,6 +40,8 @@ class Contest:
     winners: list[int]  # the first of these, and those that tie with it and do not fail more
     rivals: list[int]  # all of them
     excluded: dict[int, Exclusion]
+    # The winners, and the points that the runs cannot tell from the first for lack of an interval.
+    inseparable: list[int]
 
 
 @dataclass(frozen=True)
@@ -79,9 +81,14 @@ def choose(
         admitted = [point for point in ranked if point not in excluded]
         if choice.is_lowest:
             admitted = [point for point in admitted if point not in figure.unended]
-        tied = [point for point in admitted if are_tied(figure, admitted[0], point)]
-        winners = [point for point in tied if failures[point].low <= failures[tied[0]].high]
-        contests.append(Contest(ranked, admitted, winners, rivals, excluded))
+        inseparable = [
+            point
+            for point in admitted
+            if not differ(figure, admitted[0], point)
+            and failures[point].low <= failures[admitted[0]].high
+        ]
+        winners = [point for point in inseparable if are_tied(figure, admitted[0], point)]
+        contests.append(Contest(ranked, admitted, winners, rivals, excluded, inseparable))
     return Chosen(choice, figure, contests, among, given)
 
 

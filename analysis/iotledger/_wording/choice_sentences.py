@@ -10,11 +10,10 @@ from typing import Iterator, Sequence
 
 from .._base.text import listed, percent
 from .._evaluation.answer_figures import Figure
-from .._judging import ranking
-from .._judging.axes import group_by
+from .._judging.axes import Axis, group_by
 from .._judging.ranking import Chosen, Contest, Exclusion
-from .answer_marks import TRY_PRECISION
-from .answer_sentences import MOST_NAMED, describe_with_failures, find_equals
+from .answer_marks import TRY_BUDGET, TRY_PRECISION
+from .answer_sentences import MOST_NAMED, describe_with_failures
 from .answer_table import BEST
 from .regions import Regions
 
@@ -34,92 +33,127 @@ def write(chosen: Chosen, regions: Regions) -> str:
     subject += f" {', '.join(rules)}" if rules else ""
     if not any(contest.winners for contest in contests):
         return f"{subject}: there is no such point"
-    if len(contests) == 1:
-        return f"{subject}: {_describe_winners(chosen, contests[0], regions)}"
-    alike: dict[str, list[Contest]] = {}  # by the words for their winners
-    for contest in contests:
-        alike.setdefault(_name_winners(chosen, contest, regions), []).append(contest)
+    is_open = [_is_open(chosen, contest) for contest in contests]
+    opening = f"these runs cannot choose the {subject}" if all(is_open) else subject
+    if is_open == [True]:
+        return f"{opening}: {_describe_inseparable(chosen, contests[0], regions, 'they')}"
+    if is_open == [False]:
+        return f"{opening}: {_describe_winners(chosen, contests[0], regions)}"
+    alike: dict[tuple[str, bool], list[Contest]] = {}  # by the words for their winners
+    for contest, lacks_winner in zip(contests, is_open):
+        name = _name_winners(chosen, contest, regions)
+        alike.setdefault((name, lacks_winner), []).append(contest)
     given = listed([regions.places.name_key(axis.place) for axis in chosen.given])
+    runs = "they" if all(is_open) else "these runs"
     if len(alike) == 1:
+        ((name, lacks_winner),) = alike
+        name = f"{runs} do not separate {name}" if lacks_winner else name
         failures = _describe_failures(chosen.figure, contests)
-        return f"{subject}: {next(iter(alike))}, for every value of {given}{failures}"
+        return f"{opening}: {name}, for every value of {given}{failures}"
     parts = []
-    for name, (first, *others) in alike.items():
+    for (name, lacks_winner), (first, *others) in alike.items():
         region = regions.name([point for contest in (first, *others) for point in contest.rivals])
         if not region or len(alike) > MOST_NAMED:
-            return f"the {subject} depends on {given}; the table marks it with {BEST}"
-        part = f"{name} {region}"
-        if first.winners and not others:
-            part += f", at {describe_with_failures(chosen.figure, first.winners[0])}"
+            return _describe_many(subject, given, is_open)
+        if lacks_winner and not others:
+            part = f"{region}, {_describe_inseparable(chosen, first, regions, runs)}"
+        elif first.winners and not others:
+            part = f"{name} {region}, at {_describe_values(chosen.figure, first)}"
         else:
+            part = f"{name} {region}"
+            if lacks_winner:
+                part = f"{region}, {runs} do not separate {name}"
             part += _describe_failures(chosen.figure, [first, *others])
         parts.append(part)
-    return f"{subject}: {'; '.join(parts)}"
+    return f"{opening}: {'; '.join(parts)}"
+
+
+def _is_open(chosen: Chosen, contest: Contest) -> bool:
+    """Return whether points with different figures are inseparable, and no key's value has won."""
+    figures = {describe_with_failures(chosen.figure, point) for point in contest.inseparable}
+    return len(figures) > 1 and not _find_deciding(chosen, contest)
+
+
+def _find_deciding(chosen: Chosen, contest: Contest) -> Axis | None:
+    """Return the key that has one value at exactly the inseparable points, if there is one."""
+    points = sorted(contest.inseparable)
+    return next((axis for axis in chosen.among if points in group_by(contest.rivals, [axis])), None)
+
+
+def _describe_values(figure: Figure, contest: Contest) -> str:
+    """Return the value of the inseparable points, or the range of their values."""
+    ends = contest.inseparable[0], contest.inseparable[-1]
+    return " to ".join(dict.fromkeys(describe_with_failures(figure, point) for point in ends))
+
+
+def _describe_many(subject: str, given: str, is_open: Sequence[bool]) -> str:
+    """Return the clause for more contests than a sentence can name."""
+    if all(is_open):
+        return f"these runs cannot choose the {subject} for any value of {given}"
+    text = f"the {subject} depends on {given}; the table marks it with {BEST}"
+    if any(is_open):
+        text += f", but in {sum(is_open)} of {len(is_open)} cases these runs cannot choose"
+    return text
 
 
 def _describe_failures(figure: Figure, contests: Sequence[Contest]) -> str:
     """Return the highest share of failures that the figure omits at a winner; nothing if none."""
-    winners = [point for contest in contests for point in contest.winners]
+    winners = [point for contest in contests for point in contest.inseparable]
     shares = [figure.evaluated[point].failed for point in winners if point in figure.evaluated]
     return f" (but up to {percent(max(shares))} fail)" if any(shares) else ""
 
 
 def _name_winners(chosen: Chosen, contest: Contest, regions: Regions) -> str:
-    """Return the chosen keys' values at the winners of one of several contests."""
-    if len(contest.winners) == len(contest.rivals):
-        return "a tie"
-    if not contest.winners:
-        return "none"
-    for axis in chosen.among:
-        if sorted(contest.winners) in group_by(contest.rivals, [axis]):
-            return regions.places.one(contest.winners[0], [axis.place])
-    if len(contest.winners) > 2:
-        return f"a tie of {len(contest.winners)} designs"
+    """Return the chosen keys' values at the best points of one of several contests."""
+    points = sorted(contest.inseparable)
     among = [axis.place for axis in chosen.among]
-    return ", or ".join(regions.places.one(point, among) for point in contest.winners)
+    names = [regions.places.one(point, among) for point in points]
+    if _is_open(chosen, contest):
+        return listed(names) if len(points) <= MOST_NAMED else f"{len(points)} designs"
+    if len(points) == len(contest.rivals):
+        return "a tie"
+    if not points:
+        return "none"
+    if axis := _find_deciding(chosen, contest):
+        return regions.places.one(points[0], [axis.place])
+    return f"a tie of {len(points)} designs" if len(points) > 2 else ", or ".join(names)
+
+
+def _describe_inseparable(chosen: Chosen, contest: Contest, regions: Regions, runs: str) -> str:
+    """Return which points the runs cannot separate, each with its own value."""
+    among = [axis.place for axis in chosen.among]
+    first, *others = (
+        f"{describe_with_failures(chosen.figure, point)} with {regions.places.one(point, among)}"
+        for point in contest.inseparable
+    )
+    if len(others) < MOST_NAMED:
+        return f"{runs} do not separate {first} from {listed(others, 'or')}"
+    return f"{runs} do not separate {len(others) + 1} points, from {first} to {others[-1]}"
 
 
 def write_notes(request: str, chosen: Chosen | None) -> Iterator[str]:
-    """Yield a note if there is no choice, or if a point has won without a confidence interval."""
+    """Yield a note if there is no choice, or if `*` marks a point only for its value."""
     if not chosen:
         yield f"best: this result lacks the quantity or the swept keys of '{request}'"
-        return
-    figure = chosen.figure
-    if any(_lacks_interval(figure, contest) for contest in chosen.contests):
+    elif any(contest.inseparable != contest.winners for contest in chosen.contests):
+        remedy = TRY_BUDGET if chosen.figure.is_staged else TRY_PRECISION
         yield (
-            f"The runs have too few values for a confidence interval of the {figure.label}, so "
-            f"the choice rests on the values alone; {TRY_PRECISION}."
+            f"The runs have too few values for a confidence interval, so {BEST} rests on the "
+            f"values alone; {remedy}."
         )
 
 
-def _lacks_interval(figure: Figure, contest: Contest) -> bool:
-    """Return whether a point has lost although the runs do not show that it differs."""
-    for point in set(contest.admitted).difference(contest.winners):
-        best = contest.winners[0]
-        if not ranking.are_tied(figure, best, point) and not ranking.differ(figure, best, point):
-            return True
-    return False
-
-
 def _describe_winners(chosen: Chosen, contest: Contest, regions: Regions) -> str:
-    figure, places = chosen.figure, regions.places
-    best = contest.winners[0]
-    value = describe_with_failures(figure, best)
-    equals = find_equals(figure, best, contest.winners)
-    if len(equals) == len(contest.rivals):
+    """Return the values and the names of the winners."""
+    places, winners = regions.places, contest.inseparable
+    value = _describe_values(chosen.figure, contest)
+    if len(winners) == len(contest.rivals):
         return f"{value}, in a tie" if regions.is_flat else f"{value}, at every point"
-    name = places.some(equals)
-    if not name:
-        name, equals = places.one(best), [best]
-    text = f"{value}, with {name}"
-    others = [point for point in contest.winners if point not in equals]
-    if not others:
-        return text
-    if len(others) == 1:
-        rival = f"{describe_with_failures(figure, others[0])} with {places.one(others[0])}"
-    else:
-        rival = f"the {len(others)} other points with {BEST}"
-    return f"{text}; these runs do not distinguish it from {rival}"
+    if name := places.some(winners):
+        return f"{value}, with {name}"
+    if len(winners) > 2:
+        return f"{value}, at the {len(winners)} points with {BEST}"
+    return f"{value}, with {', or with '.join(map(places.one, winners))}"
 
 
 def _describe_exclusions(contests: Sequence[Contest]) -> list[str]:
