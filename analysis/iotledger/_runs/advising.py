@@ -17,7 +17,6 @@ from pathlib import Path
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
 from .. import _core
-from .._base import effort
 from .._base.caller import warn_caller
 from .._base.heading import read_heading
 from .._base.points import Point, file_name
@@ -35,7 +34,7 @@ from .._results import merge
 from .._store import manifest, mentions
 from .._store.folders import EXPERIMENTS, remove_experiments
 from .._subjects.tables import Tables
-from . import stretching, variants
+from . import counted_work, stretching, variants
 from .scenario import Scenario
 from .sweeps import Plan, SweepError
 
@@ -208,7 +207,7 @@ def advise_sweep(
         return None
     number = number or experiments.find_slowest(tables, read_heading(scenario.to_yaml()))
     baseline = Baseline.from_sweep(scenario, clauses, tables, number, judgments[number])
-    spent = sum(point.cost * len(tables.runs[point.number]) for point in tables.points)
+    spent = counted_work.estimate_result(tables, scenario.core)
     return experimenter.try_keys(baseline, math.inf if is_forced else find_budget(spent))
 
 
@@ -245,11 +244,7 @@ def _has_real_programs(scenario: Scenario) -> bool:
 
 def estimate_seconds(baseline: Baseline) -> float:
     """Return the CPU time of one further run. What programs do shows only in a run's events."""
-    events = manifest.load(next(iter(baseline.folders.values()))).get("eventsExecuted", 0)
-    seconds: float = max(
-        effort.expected_seconds(baseline.scenario.core), events * effort.EVENT_SECONDS
-    )
-    return seconds
+    return counted_work.estimate_run(next(iter(baseline.folders.values())), baseline.scenario.core)
 
 
 def _list_settings(relief: _core.KeyRelief) -> dict[str, str]:
