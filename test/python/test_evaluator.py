@@ -71,9 +71,9 @@ def test_the_gate_has_the_percentile_of_the_answer_and_of_pandas():
     assert expected > 1 and not check.passed
     assert check.value == result.answer.figures[0].values[1] == pytest.approx(expected)
     assert result.answer.sentences[0] == (
-        f"No: the p95 latency is {expected:.3g} s, against the limit of 1 s. "
-        "This verdict is unreliable: it rests on only 1 phase, as a periodic sender draws one per "
-        "run; try --precision 5%."
+        f"No: the p95 latency is {expected:.3g} s, against the limit of 1 s "
+        "(unreliable: it rests on only 1 phase, as a periodic sender draws one per run); "
+        "try --precision 5%."
     )
 
 
@@ -223,7 +223,7 @@ workload:
     steady = rows.loc[rows["submit_s"] >= rows["submit_s"].min() + 3, "latency_s"].quantile(0.95)
     assert number(result, "steady p95 latency") == pytest.approx(steady)
     assert steady < 2 < number(result, "p95 latency")
-    assert "This verdict is unreliable" in result.answer.sentences[0]
+    assert "(unreliable: " in result.answer.sentences[0]
 
 
 def test_a_run_that_is_shorter_than_one_batch_is_unreliable():
@@ -236,12 +236,11 @@ def test_a_run_that_is_shorter_than_one_batch_is_unreliable():
     assert check.passed and "shorter than one cycle" in check.caveat
 
 
+@pytest.mark.long
 def test_a_verdict_with_a_wide_margin_has_no_caveat():
     condition = "p99 latency < 1s and loss < 1% and throughput > 10"
 
-    answer = run(
-        QUIET, require=condition, traffic_duration="1min", traffic_publishers_arrivals="poisson"
-    ).answer
+    answer = il.run(il.Scenario.parse(QUIET).set("require", condition), advice=True).answer
 
     assert answer.sentences[0].startswith("Yes: ") and "unreliable" not in str(answer)
 

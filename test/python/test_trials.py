@@ -100,7 +100,7 @@ def test_copies_do_not_make_a_loss_of_zero_more_certain(monkeypatch, most_rows, 
     loss, delivery = (figure.evaluated[1].interval() for figure in result.answer.figures)
     assert known_answers.blocking(10 / 12, 10) < 0.999 * bound < loss.high < widest * bound
     assert delivery.low == pytest.approx(1 - loss.high)
-    assert "This verdict is unreliable" in result.answer.sentences[0]
+    assert "(unreliable: " in result.answer.sentences[0]
 
 
 @pytest.mark.parametrize(

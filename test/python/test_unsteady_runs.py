@@ -155,7 +155,7 @@ def test_a_verdict_that_changes_was_called_unreliable(first, second, condition, 
     before, after = answer(first, condition), answer(second, condition)
 
     assert before.is_met != after.is_met
-    assert reason in before.sentences[0].partition("This verdict is unreliable")[2]
+    assert reason in before.sentences[0].partition("(unreliable: ")[2]
 
 
 def test_the_utilization_of_a_rate_limit_is_the_rate_over_the_limit():
@@ -270,7 +270,7 @@ def test_a_latency_in_a_saturated_wifi_cell_is_unreliable():
     publishers = {"count": 6, "interval": "100ms", "payload": "10KB"}
     scenario = {"wifi.hall": cell, "traffic": {"duration": "6s", "publishers": publishers}}
 
-    assert "This verdict is unreliable" in said(answer(scenario, "p95 latency < 5s"))
+    assert "(unreliable: " in said(answer(scenario, "p95 latency < 5s"))
 
 
 def test_five_caught_keys_do_not_show_a_share_of_95_percent():

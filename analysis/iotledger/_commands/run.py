@@ -79,7 +79,8 @@ def add_parser(commands: Commands) -> None:
     add_advice(
         run,
         "repeat a run with up to four keys relieved, one at a time, to see which helps (default: "
-        "for the first point that fails or is overloaded, within a budget; see doc/answers.rst)",
+        "for the first point that fails or is overloaded, within a budget; see doc/answers.rst); "
+        "--no-advice also skips the runs that settle a doubtful verdict",
     )
     add_all(run)
     add_json(run)
@@ -152,6 +153,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._runs.fork_server import SERVERS
     from .._runs.output_cache import OutputCache
     from .._runs.scenario import Scenario
+    from .._runs.settling import Settler
     from .._store import folders, former_defaults, manifest
     from .consent import confirm
 
@@ -193,6 +195,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     adviser = Adviser(
         scenario, plan, is_wanted, options.jobs, options.executor, progress.for_stream, _announce
     )
+    settler = Settler(
+        Scenario(scenario), plan, is_wanted, options.jobs, options.executor, progress.for_stream
+    )
+    settler.announce = _announce_doubt
     step = CapacityStep.from_plan(Scenario(scenario), plan, progress.for_stream, _announce_trials)
 
     given = {name: value for name, value in vars(options).items() if name != "command"}
@@ -201,7 +207,9 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     )
 
     def answer(*merged: Any) -> None:
-        adviser(*merged)
+        settler(*merged)
+        if not settler.interruption:
+            adviser(*merged)
         printer(*merged)
 
     try:
@@ -230,7 +238,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             if step.errors:
                 complaints = [f"failed: {line}" for line in step.describe_errors()]
                 output = Output(output.text, output.fields, output.complaints + complaints, FAILED)
-            elif not adviser.is_incomplete:
+            elif not adviser.is_incomplete and not settler.is_incomplete:
                 cache.store(asdict(output))
         for path in edited:
             print(
@@ -274,9 +282,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         # New fields go last.
         for name in ("trust", "precision", "choice", "advice", "flat_keys", "full"):
             fields[name] = fields.pop(name)
-    if adviser.interruption:
+    if adviser.interruption or settler.interruption:
+        lacks = "the advice" if adviser.interruption else "its further runs"
         print(
-            "interrupted: the result lacks only the advice; repeat the command to resume",
+            f"interrupted: the result lacks only {lacks}; repeat the command to resume",
             file=sys.stderr,
         )
         return FAILED
@@ -288,6 +297,11 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
 
 def _announce(keys: str) -> None:
     print(f"relieving {keys} (--no-advice skips this)", file=sys.stderr)
+
+
+def _announce_doubt(points: int) -> None:
+    what = "a doubtful point" if points == 1 else f"{points} doubtful points"
+    print(f"repeating {what} (--no-advice skips this)", file=sys.stderr)
 
 
 def _announce_trials() -> None:

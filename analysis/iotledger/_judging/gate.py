@@ -20,6 +20,7 @@ from .._evaluation.intervals import PRINTED
 from .._evaluation.value import CHANCE, PHASES, LeftOut, Metric, Value
 from .._subjects import idle
 from .._subjects.publishes import ACKS
+from .findings import Finding
 
 # The operations whose loss is limited, for which subscribers, and whether only when steady.
 Limited = set[tuple[str, str, bool]]
@@ -52,6 +53,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         "is_capacity",
         "is_lower_bound",
         "awaits_trials",
+        "further",
     )
 
     label: str = ""  # of the metric that has the value
@@ -64,6 +66,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     is_capacity: bool = False  # whether it is about trials at other loads, and not about the runs
     is_lower_bound: bool = False  # whether the true value is higher, by an unknown amount
     awaits_trials: bool = False  # whether it is a capacity that an unfinished sweep still lacks
+    further: Finding | None = None  # what the further runs for a doubt have shown about it
 
     def __new__(
         cls,
@@ -82,6 +85,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         is_capacity: bool = False,
         is_lower_bound: bool = False,
         awaits_trials: bool = False,
+        further: Finding | None = None,
     ) -> Self:
         check = tuple.__new__(cls, (clause, value, run, error, flow))
         vars(check).update(
@@ -89,7 +93,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         )
         vars(check).update(pooled=pooled, overload=overload)
         vars(check).update(is_capacity=is_capacity, is_lower_bound=is_lower_bound)
-        vars(check).update(awaits_trials=awaits_trials)
+        vars(check).update(awaits_trials=awaits_trials, further=further)
         return check
 
     @property
@@ -123,6 +127,11 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     def fails(self) -> bool:
         """Whether it neither passes nor is undecided."""
         return not self.passed and not self.is_undecided
+
+    @property
+    def is_contradicted(self) -> bool:
+        """Whether further runs have decided it the other way."""
+        return self.further is not None and self.further.passed is (not self.passed)
 
     @property
     def is_broken(self) -> bool:

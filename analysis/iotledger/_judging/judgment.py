@@ -9,16 +9,21 @@ The answer, the best point, the stopping rule, `find`, the exit code and JSON al
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+import math
+from dataclasses import dataclass, replace
 from typing import Mapping, Sequence
 
 from .._evaluation import evaluator, stability
 from .._evaluation.conditions import Clause
 from .._subjects import flows
 from .._subjects.subject import Tables
+from . import findings as findings_file
 from . import gate, pooled_gate
+from .findings import Finding, Findings
 from .gate import Check
 from .overload import Overload, find_overload
+
+CONTRADICTED = "further runs give the other verdict"
 
 
 class Verdict(enum.Enum):
@@ -50,9 +55,23 @@ class Judgment:
     ended: int
     """The number of the operations that ended, with or without success."""
 
+    @property
+    def is_contradicted(self) -> bool:
+        """Whether the further runs for a doubt have given the other verdict."""
+        if not self.doubt:
+            return False
+        if self.verdict is Verdict.PASSES:
+            return any(check.is_contradicted for check in self.checks)
+        return all(
+            not check.caveat if check.passed else check.is_contradicted for check in self.checks
+        )
+
 
 def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
-    """Return the judgment of each point. @param clauses of the condition; there may be none"""
+    """Return the judgment of each point, with the findings of any further runs that are stored.
+
+    @param clauses of the condition; there may be none
+    """
     checks: dict[int, list[Check]] = {}
     if clauses and tables.is_staged:
         checks = pooled_gate.judge(evaluator.of(tables), clauses)
@@ -75,7 +94,38 @@ def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
             not overload and stability.is_busy(tables, point),
             *_count_failures(tables, point),
         )
+    for point, findings in findings_file.load(tables.folder).items() if checks else ():
+        if point in judgments:
+            judgments[point] = with_findings(judgments[point], findings)
     return judgments
+
+
+def to_findings(pooled: Judgment, runs: int, stretch: int) -> Findings:
+    """Return what some runs of `precision` have shown about each clause that they measure."""
+    findings = {}
+    for check in pooled.checks:
+        if not check.error and not check.is_capacity:
+            passed = None if check.is_undecided else check.passed
+            value = check.judged if math.isfinite(check.judged) else None
+            findings[_name(check)] = Finding(passed, value, runs, stretch, check.overload)
+    return findings
+
+
+def with_findings(judgment: Judgment, findings: Findings) -> Judgment:
+    """Return a judgment without the doubts that further runs have removed. Its verdict stays."""
+    checks = []
+    for check in judgment.checks:
+        check = check._replace(further=findings.get(_name(check)))
+        if check.is_contradicted:
+            check = check._replace(caveat=CONTRADICTED)
+        elif check.further and check.further.passed is not None:
+            check = check._replace(caveat="")
+        checks.append(check)
+    return replace(judgment, checks=checks, doubt=judgment.doubt and _find_doubt(checks))
+
+
+def _name(check: Check) -> str:
+    return findings_file.name_clause(check.clause.text, check.clause.sign, check.clause.bound)
 
 
 def having(judgments: Mapping[int, Judgment], verdict: Verdict) -> list[int]:
@@ -117,7 +167,8 @@ def _find_doubt(checks: Sequence[Check]) -> Check | None:
         return None
     if deciding := [check for check in checks if not check.passed]:
         return deciding[0] if all(check.caveat for check in deciding) else None
-    return next((check for check in checks if check.caveat), None)
+    contradicted = [check for check in checks if check.is_contradicted]
+    return next((check for check in (*contradicted, *checks) if check.caveat), None)
 
 
 def _count_failures(tables: Tables, point: int) -> tuple[int, int]:

@@ -24,6 +24,7 @@ from .._base.heading import read_heading
 from .._base.points import Point, cells, expand
 from .._base.text import noun
 from .._judging.advice import FILE as ADVICE
+from .._judging.findings import FILE as FINDINGS
 from .._store import cpp_results, folders, growth, manifest, trace_files
 from .._store.inputs import STAGES, UP, Inputs
 from .._store.manifest import ResultError
@@ -40,7 +41,7 @@ MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single 
 POINT = "point"  # the first column of a merged table
 UNFINISHED = folders.UNFINISHED
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
-DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", ADVICE, *AS_PARQUET.values(),
+DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", ADVICE, FINDINGS, *AS_PARQUET.values(),
            "computation-costs.csv", "computation-costs.tex", "communication-costs.csv", "communication-costs.tex")
 
 

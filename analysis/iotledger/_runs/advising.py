@@ -113,7 +113,7 @@ class Experimenter:
         @param fewest keys that are tried even beyond it
         @throws SweepInterrupted, OSError
         """
-        if _has_real_programs(baseline.scenario):
+        if has_real_programs(baseline.scenario):
             return None
         cost = estimate_seconds(baseline)
         if cost > budget and not fewest:
@@ -236,7 +236,7 @@ def _read_clauses(scenario: Scenario, tables: Tables, is_forced: bool) -> Sequen
     return measured
 
 
-def _has_real_programs(scenario: Scenario) -> bool:
+def has_real_programs(scenario: Scenario) -> bool:
     """Return whether a run involves a real client or chaincode, which may have effects."""
     kinds = {mention.kind for mention in mentions.find(scenario.to_yaml())}
     return scenario.has("serve") or mentions.Kind.PROGRAM in kinds

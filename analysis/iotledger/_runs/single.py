@@ -69,8 +69,8 @@ def run(scenario: ScenarioLike, run: int = 1,
         devices: Device programs by group name, such as `{"meter": meter}`. See `Node`.
         on: Callbacks by trace source name. See `Simulation.on`.
         precision: As in `sweep`, which then makes the runs. It excludes `run` and `on`. Default: the scenario's value.
-        advice: Whether to repeat the run with up to four keys relieved, one at a time, for `answer.advice`. These runs
-            have processes of their own, as in `sweep`.
+        advice: Whether to repeat the run with up to four keys relieved, one at a time, for `answer.advice`, and as
+            often as it takes to settle a doubtful verdict. These runs have processes of their own, as in `sweep`.
 
     Raises:
         ScenarioError: The scenario is invalid.
@@ -98,7 +98,9 @@ def run(scenario: ScenarioLike, run: int = 1,
     warn_caller(step.describe_errors())
     if advice:
         from .advising import advise_run
+        from .settling import settle_run
 
+        settle_run(scenario.at_point({}), result.folder)
         advise_run(scenario.at_point({}), result.folder, run)
     result.manifest = manifest.load(result.folder)
     return result
@@ -302,6 +304,7 @@ def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:
     folders.remove_listed(folder)
     folders.remove_points(folder, {})
     folders.remove_experiments(folder)
+    folders.remove_further_runs(folder)
     leave_out_present(part, folder)
     names = manifest.files_in(part)
     for name in names:

@@ -32,20 +32,20 @@ def begin(plan: Plan, may_replace: bool) -> Pairs:
     """
     changed: Pairs = sweeps.claim(plan, may_replace, is_study=True)
     for point in plan.points:
-        _adopt_plain_runs(plan, point)
+        adopt_runs(plan, point, locate(plan.out, point, 1))
     if not folders.has_results_of(plan.out, plan.inputs):
         sweeps.begin(plan, may_replace)  # its scenario.yaml then tells whose stages it has
     return changed
 
 
-def _adopt_plain_runs(plan: Plan, point: Point) -> None:
+def adopt_runs(plan: Plan, point: Point, stage: Path) -> None:
     """Gives a point's first stage the runs that the folder has of its scenario as written."""
     runs = sorted((plan.out / point.folder).glob("run*[0-9]"))
     difference = folders.compare_runs(runs, plan.resolved[point.number], plan.inputs)
     if difference is None or difference.said:
         return
     for source in runs:
-        target = locate(plan.out, point, 1) / point.folder / source.name
+        target = stage / point.folder / source.name
         if not target.exists():
             _link_run(source, target)
 

@@ -23,6 +23,7 @@ from .fork_server import SERVERS
 from .output_cache import OutputCache
 from .precision import execute
 from .scenario import Scenario, ScenarioLike
+from .settling import Settler
 from .sweeps import make_plan
 
 
@@ -83,6 +84,7 @@ def sweep(
             the scenario's value.
         advice: Whether to repeat one point with up to four keys relieved, one at a time, for
             `answer.advice`: the first point that fails or is overloaded, or else the slowest.
+            Points with a doubtful verdict are then also repeated until it is settled.
 
     Raises:
         ScenarioError: A point of the sweep is invalid, or cannot be partitioned for `cores`. No run
@@ -117,8 +119,15 @@ def sweep(
     advise = partial(speedups.advise, scenario.core, plan.points, traces)
     shown = for_caller if progress else None
     adviser = Adviser(scenario.core, plan, advice, jobs, executor, shown, objects=scenario.objects)
+    settler = Settler(scenario, plan, advice, jobs, executor, shown)
     step = CapacityStep.from_plan(scenario, plan, shown)
     cache = OutputCache(plan, (jobs, replace), is_enabled=not (temporary or advice or executor))
+
+    def make_further_runs(*merged: Any) -> None:
+        settler(*merged)
+        if not settler.interruption:
+            adviser(*merged)
+
     complaints = cache.load()
     if complaints is None:
         with SERVERS.kept():
@@ -130,15 +139,15 @@ def sweep(
                 executor,
                 lambda: for_caller(advise) if progress else speedups.WarnIfSlow(advise),
                 replace,
-                adviser,
+                make_further_runs,
                 step,
             )
-        if adviser.interruption:
-            raise adviser.interruption
+        if interruption := settler.interruption or adviser.interruption:
+            raise interruption
         broken = failures.find_with_errors(tables) if len(plan.points) > 1 else {}
         complaints = run_warnings.of_broken_points(tables, broken)
         complaints += step.describe_errors()
-        if not step.errors:
+        if not step.errors and not settler.is_incomplete:
             cache.store(complaints)
     warn_caller(run_warnings.of_result(folder, plan.warnings, traces.pcap))
     warn_caller(complaints)

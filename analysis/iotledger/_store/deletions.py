@@ -27,6 +27,7 @@ class Reason(enum.Enum):
     DAMAGED = "with missing or modified files {} repeated"
     OTHER_COURSE = "{} replaced by a run with another build, other code or files, or other faults"
     FORMER_ADVICE = "of earlier advice {} deleted, because the result no longer has that advice"
+    FORMER_DOUBT = "for an earlier doubt {} deleted, because the result no longer has that doubt"
     TRIAL = "of capacity trials {} deleted, because the runs that they belong to are"
     SERVED = "{} deleted, because serve records a new one"
 

@@ -28,6 +28,7 @@ POINTS = cpp_results.POINTS
 LONGEST = 60  # characters of a value in a message
 UNFINISHED = "unfinished"  # the folder with the result of a sweep that has not ended
 EXPERIMENTS = "advice"  # the folder with a sweep named KEY=VALUE for each key that the advice has tried
+FURTHER_RUNS = "doubt"  # the folder with the stages of the points whose verdicts were in doubt
 
 
 class OtherResults(FileExistsError):
@@ -256,6 +257,18 @@ def remove_experiments(folder: Path, keep: Collection[Path] = ()) -> None:
     for experiment in experiments:
         shutil.rmtree(experiment, ignore_errors=True)
     _remove_empty(folder / EXPERIMENTS)
+
+
+def remove_further_runs(folder: Path, stages: Collection[Path] | None = None) -> None:
+    """Removes some stages of the further runs for a result's doubts; by default all."""
+    top = folder / FURTHER_RUNS
+    if stages is None:
+        stages = list((top / STAGES).glob(f"{POINTS}-x[0-9]*"))
+    count = sum(len(deletions.list_runs(stage)) for stage in stages)
+    deletions.announce(top, [deletions.Loss(deletions.Reason.FORMER_DOUBT)] * count)
+    if stages:
+        remove_stages(top, stages)
+        _remove_empty(top)
 
 
 def remove_trials(run: Path) -> None:

@@ -87,7 +87,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     main = selection.most_affected(competing) if competing else None
     regions = Regions(tables, places)
     marks = answer_table.find_marks(
-        judgments, set(former_best.find_best(main, regions.axes, judgments))
+        judgments, set(former_best.find_best(main, regions.axes, judgments)), names_clauses=False
     )
     marked = [point for point, judgment in judgments.items() if judgment.overload]
     if main and main.unit == "s":  # its range leaves out the overloaded points
@@ -118,6 +118,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         if flat:  # only the reason why nothing succeeded comes before it
             place = len(failures.find(tables)) == len(tables.points)
             sentences.insert(int(place), sweep_sentences.describe_flat(flat))
+        sentences[:0] = verdict.describe_contradictions(judgments, effective)
         warnings += sweep_sentences.explain_failure(judgments, main, places, tables)
         warnings += sweep_sentences.write_notes(judgments, tables)
         entries += selection.read_required(reader, clauses, figures)

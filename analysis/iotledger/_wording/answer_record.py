@@ -274,6 +274,7 @@ def _check_fields(check: gate.Check) -> dict[str, Any]:
         "interval": _interval_field(check.pooled),
         "overload": check.overload or None,
         "is_lower_bound": decisive.is_lower_bound,
+        "further": check.further.to_dict() if check.further else None,
     }
 
 

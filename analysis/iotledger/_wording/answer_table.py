@@ -23,6 +23,7 @@ from .._judging.judgment import Judgment, Verdict
 from .._judging.selection import lead
 from .._subjects.tables import Tables
 from .answer_marks import tell_runs
+from .verdict import name_doubt
 
 NO_VALUE = "–"
 BEST, UNRELIABLE, OVERLOADED, SATURATED = "*", "?", "overloaded", "saturated"  # marks
@@ -96,15 +97,21 @@ def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables, told: Collec
     )
 
 
-def find_marks(judgments: Mapping[int, Judgment], best: Collection[int]) -> dict[int, list[str]]:
-    """Return the words of the column `result` for each point."""
+def find_marks(
+    judgments: Mapping[int, Judgment], best: Collection[int], names_clauses: bool = True
+) -> dict[int, list[str]]:
+    """Return the words of the column `result` for each point.
+
+    @param names_clauses whether the mark of a doubt says which clauses have it: `(loss?)`
+    """
     marks = {}
     for point, judgment in judgments.items():
         words = [BEST] if point in best else []
         if judgment.verdict:
             words.append(judgment.verdict.value)
         if judgment.doubt:
-            words.append(UNRELIABLE)
+            clauses = name_doubt(judgment) if names_clauses else ""
+            words.append(f"({clauses}{UNRELIABLE})" if clauses else UNRELIABLE)
         if judgment.overload:
             words.append(OVERLOADED)
         if judgment.is_saturated:

@@ -6,17 +6,19 @@
 from __future__ import annotations
 
 import math
-from typing import Sequence
+from typing import Mapping, Sequence
 
 from .._base.definitions import LATENCY
-from .._base.text import listed, over, shortened, tell_interval
+from .._base.text import listed, noun, over, shortened, tell_interval
 from .._evaluation.value import INFINITE
+from .._judging.findings import Finding
 from .._judging.gate import Check
 from .._judging.judgment import Judgment, Verdict
 from .._judging.overload import find_overload
 from .._subjects.tables import Tables
 from . import overload_sentences
 from .answer_marks import TRY_PRECISION, describe_remedy, tell_runs
+from .regions import Regions
 
 MOST_CLAUSES = 2  # that the sentence names
 MOST_LETTERS = 300  # of a check's objection in it
@@ -29,7 +31,7 @@ def write(judgment: Judgment, tables: Tables, point: int) -> str:
     checks, violation = judgment.checks, judgment.violation
     told = told_checks(checks)
     fails = any(check.fails for check in checks)
-    parts = list(dict.fromkeys(tell(check, tables, point) for check in told))
+    parts = _describe_checks(judgment, tables, point)
     opening = OPENINGS[judgment.verdict]
     if violation:
         return f"{opening} {'; '.join([tell_violation(violation), *(parts if fails else ())])}."
@@ -42,12 +44,65 @@ def write(judgment: Judgment, tables: Tables, point: int) -> str:
         doubt = told[0].caveat
         remedy = describe_remedy(tables, point)
         return f"{opening} {reasons}. {doubt[0].upper()}{doubt[1:]}; {remedy}."
-    sentence = f"{opening} {reasons}."
-    if unsure := judgment.doubt:
-        is_only_label = {unsure.label} == {check.label for check in told}
-        subject = "" if is_only_label else f"for the {unsure.label}, "
-        sentence += f" This verdict is unreliable: {subject}{unsure.caveat}; {TRY_PRECISION}."
-    return sentence
+    if judgment.doubt and judgment.doubt.further and judgment.is_contradicted:
+        runs = len(tables.runs[point])
+        these = "this run" if runs == 1 else f"these {runs:,} runs"
+        other = "no" if judgment.verdict is Verdict.PASSES else "yes"
+        further = _describe_further_runs(judgment.doubt.further)
+        return f"{opening[:-1]} in {these}, but {other} in {further}: {reasons}."
+    return f"{opening} {reasons}" + (f"; {TRY_PRECISION}." if judgment.doubt else ".")
+
+
+def _describe_checks(judgment: Judgment, tables: Tables, point: int) -> list[str]:
+    """Return the clauses of the sentence. Each one that is in doubt has its mark."""
+    parts: dict[str, str] = {}  # the mark of each
+    caveats = set()
+    for check in told_checks(judgment.checks):
+        mark = ""
+        if check.further and check.is_contradicted:
+            mark = f" (further runs: {_describe_finding(check, check.further)})"
+        elif judgment.doubt and check.caveat:
+            is_new = check.caveat not in caveats
+            mark = f" (unreliable: {check.caveat})" if is_new else " (also unreliable)"
+            caveats.add(check.caveat)
+        parts.setdefault(tell(check, tables, point), mark)
+    return [text + mark for text, mark in parts.items()]
+
+
+def describe_contradictions(judgments: Mapping[int, Judgment], regions: Regions) -> list[str]:
+    """Return the sentence with which a sweep's answer begins if further runs reverse verdicts."""
+    points = [point for point, judgment in judgments.items() if judgment.is_contradicted]
+    if not points:
+        return []
+    check = judgments[points[0]].doubt
+    assert check and check.further
+    verdicts = noun(len(points), "verdicts")
+    example = f"with {regions.places.one(points[0])}, " if points[1:] else ""
+    outcome = "fails" if check.passed else "passes"
+    figure = "" if check.further.overload else f"the {check.label} is "
+    return [
+        f"Further runs contradict the {verdicts} {regions.where(points)}: {example}it {outcome} in "
+        f"{_describe_further_runs(check.further)}, as {figure}"
+        f"{_describe_finding(check, check.further)}."
+    ]
+
+
+def _describe_further_runs(finding: Finding) -> str:
+    length = f" of {finding.stretch} times the length" if finding.stretch > 1 else ""
+    return f"{finding.runs:,} runs{length}"
+
+
+def _describe_finding(check: Check, finding: Finding) -> str:
+    return "it is overloaded" if finding.overload else check.clause.write(finding.number)
+
+
+def name_doubt(judgment: Judgment) -> str:
+    """Return the clauses that are in doubt, such as `loss`; nothing if there is only one clause."""
+    if len(judgment.checks) < 2:
+        return ""
+    is_passing = judgment.verdict is Verdict.PASSES
+    doubted = [check for check in judgment.checks if check.caveat and check.passed is is_passing]
+    return ", ".join(dict.fromkeys(check.clause.text for check in doubted))
 
 
 def tell_not_simulated(options: Sequence[str]) -> str:
@@ -69,9 +124,14 @@ def tell_violation(violation: str) -> str:
 
 
 def told_checks(checks: Sequence[Check]) -> list[Check]:
-    """Return the first checks that fail, or else that are undecided, or else that pass."""
+    """Return the first checks that fail, or else that are undecided, or else that pass.
+
+    Of those that pass, none that is in doubt is left out.
+    """
     failing = [check for check in checks if check.fails]
-    return (failing or [check for check in checks if not check.passed] or [*checks])[:MOST_CLAUSES]
+    if deciding := failing or [check for check in checks if not check.passed]:
+        return deciding[:MOST_CLAUSES]
+    return [check for place, check in enumerate(checks) if place < MOST_CLAUSES or check.caveat]
 
 
 def tell(check: Check, tables: Tables, point: int) -> str:

@@ -130,6 +130,8 @@ def _find_fault_of_command(folder: Path) -> str:
     environment = {**os.environ, "IOT_LEDGER_NO_ADVICE": ""}
     done = subprocess.run(command, check=False, capture_output=True, text=True, env=environment)
     has_run = done.returncode == 0 or "require:    FAILED" in done.stdout or "no operation succeeded" in done.stderr
+    if "the doubt is not settled" in done.stderr:
+        return f"a repetition fails: {done.stderr}"
     if has_run and (folder / "results" / "report.html").is_file():
         return (measured.find_fault(folder / "results") or traced.find_fault(folder / "results")
                 or varied.find_fault(folder)
