@@ -20,16 +20,17 @@ Row = dict[str, str]
 
 
 def join(folders: Sequence[Path], out: Path) -> None:
-    """Writes each table that the first partition has.
+    """Writes each table that a partition has. One without senders has no draws.csv.
 
     @param folders of the partitions, in their order
     """
-    for table in folders[0].iterdir():
-        with contextlib.ExitStack() as stack, open(out / table.name, "wb") as target:
-            sources = [stack.enter_context(open(folder / table.name, "rb")) for folder in folders]
+    for name in sorted({table.name for folder in folders for table in folder.iterdir()}):
+        paths = [folder / name for folder in folders if (folder / name).is_file()]
+        with contextlib.ExitStack() as stack, open(out / name, "wb") as target:
+            sources = [stack.enter_context(open(path, "rb")) for path in paths]
             header, *_ = [source.readline() for source in sources]
             target.write(header)
-            join_rows = _JOINS[TABLES[table.stem]["join"]]
+            join_rows = _JOINS[TABLES[Path(name).stem]["join"]]
             join_rows(header.decode().strip().split(","), sources, target)
 
 
