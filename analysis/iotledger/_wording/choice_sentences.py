@@ -8,7 +8,7 @@ from __future__ import annotations
 from itertools import takewhile
 from typing import Iterator, Sequence
 
-from .._base.text import listed, percent
+from .._base.text import listed, percent, tell_interval
 from .._evaluation.answer_figures import Figure
 from .._judging.axes import Axis, group_by
 from .._judging.ranking import Chosen, Contest, Exclusion
@@ -47,8 +47,9 @@ def write(chosen: Chosen, regions: Regions) -> str:
     runs = "they" if all(is_open) else "these runs"
     if len(alike) == 1:
         ((name, lacks_winner),) = alike
-        name = f"{runs} do not separate {name}" if lacks_winner else name
         failures = _describe_failures(chosen.figure, contests)
+        if lacks_winner:
+            return f"{opening}: they do not separate {name} for any value of {given}{failures}"
         return f"{opening}: {name}, for every value of {given}{failures}"
     parts = []
     for (name, lacks_winner), (first, *others) in alike.items():
@@ -82,8 +83,8 @@ def _find_deciding(chosen: Chosen, contest: Contest) -> Axis | None:
 
 def _describe_values(figure: Figure, contest: Contest) -> str:
     """Return the value of the inseparable points, or the range of their values."""
-    ends = contest.inseparable[0], contest.inseparable[-1]
-    return " to ".join(dict.fromkeys(describe_with_failures(figure, point) for point in ends))
+    best, last = (describe_with_failures(figure, contest.inseparable[end]) for end in (0, -1))
+    return tell_interval(best, last) or best
 
 
 def _describe_many(subject: str, given: str, is_open: Sequence[bool]) -> str:
@@ -116,7 +117,9 @@ def _name_winners(chosen: Chosen, contest: Contest, regions: Regions) -> str:
         return "none"
     if axis := _find_deciding(chosen, contest):
         return regions.places.one(points[0], [axis.place])
-    return f"a tie of {len(points)} designs" if len(points) > 2 else ", or ".join(names)
+    if len(points) > 2:
+        return f"a tie of {len(points)} designs"
+    return (", or " if len(among) > 1 else " or ").join(names)
 
 
 def _describe_inseparable(chosen: Chosen, contest: Contest, regions: Regions, runs: str) -> str:
