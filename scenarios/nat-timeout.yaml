@@ -21,3 +21,4 @@ traffic:
 sweep:
   mqtt.keepAlive: [1min, 290s, 20min]
   network.link.natAction: [drop, reject, reset]
+  repetitions: 8                       # a modem draws its phase once per run, and a p95 needs about 75
