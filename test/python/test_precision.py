@@ -182,7 +182,7 @@ def test_few_verdicts_about_known_figures_are_wrong(tmp_path):
 
     rows = theory.run(tmp_path, None, range(7, 8), only)
 
-    verdicts = rows.dropna(subset="bound").groupby("method")
+    verdicts = rows[~theory.is_far(rows)].dropna(subset="bound").groupby("method")
     wrong, doubted = verdicts["is_wrong"].mean(), verdicts["is_doubted"].mean()
     assert wrong[theory.PLAIN] <= 0.03 and wrong[theory.PRECISE] <= 0.01
     assert doubted[theory.PRECISE] <= 0.15

@@ -202,8 +202,19 @@ def test_runs_that_lack_every_collision_are_undecided():
 def test_few_verdicts_about_the_drawn_families_are_wrong(tmp_path):
     rows = theory.run(tmp_path, None, range(7, 8), known_families.NAMES)
 
-    wrong = rows.dropna(subset="bound").groupby("method")["is_wrong"].mean()
+    verdicts = rows.dropna(subset="bound")
+    wrong = verdicts[~theory.is_far(verdicts)].groupby("method")["is_wrong"].mean()
+    far = verdicts[theory.is_far(verdicts) & (verdicts["method"] == theory.SETTLED)]
     assert wrong[theory.PLAIN] <= 0.03 and wrong[theory.PRECISE] <= 0.01
+    assert wrong[theory.SETTLED] <= 0.03 and far["is_doubted"].mean() <= 0.05
+
+
+def test_the_recursion_gives_the_mean_wait_of_an_md1_queue():
+    gaps = np.random.default_rng(1).exponential(known_answers.SERVICE / 0.5, 200_000)
+
+    waits = known_families.find_waits(np.cumsum(gaps)) / known_answers.SERVICE
+
+    assert waits.mean() == pytest.approx(known_answers.mean_wait(0.5), rel=0.03)
 
 
 def test_each_draw_of_the_families_has_other_parameters():
@@ -264,6 +275,18 @@ def test_a_burst_is_one_trial(scenario, term, table, sender, begin, has_draws, m
     gaps = getattr(result, table).groupby(sender)[begin].diff()
     bursts = (~np.isclose(gaps, 0.1)).sum()
     assert value.trials == bursts < value.count / 4 and not value.has_phases
+
+
+@pytest.mark.long
+def test_a_run_in_partitions_has_the_draws_of_all_of_them(quick):
+    """The partition of the first broker has no publisher."""
+    traffic = {"duration": "1h", "publishers": {"count": 4, **BURSTS}}
+    scenario = {**MESSAGE_LEVEL, "mqtt.bridgedBrokers": 2, "traffic": traffic}
+    scenario |= {"network.topology.type": "star", "network.trunk.delay": "10ms"}
+
+    whole, cut = (il.sweep(scenario, cores=cores).draws for cores in (None, 1))
+
+    assert len(whole) > 4 and sorted(cut["node"]) == sorted(whole["node"])
 
 
 @pytest.mark.long

@@ -9,24 +9,54 @@ import math
 import random
 from typing import Any
 
+import numpy as np
+from numpy.typing import NDArray
+
 from .known_answers import (
     MEAN,
     MESSAGE_LEVEL,
+    P95,
     PATH,
     SERVICE,
     SLOW_BROKER,
     Known,
     blocking,
     make_traffic,
+    mean_wait,
     periodic_wait,
+    wait_quantile,
 )
 
-COLLISIONS, SUBSCRIBERS, ROUNDS = NAMES = ("rare-collisions", "many-subscribers", "several-rounds")
+COLLISIONS, SUBSCRIBERS, ROUNDS = "rare-collisions", "many-subscribers", "several-rounds"
+BURSTS, STORM, PROGRAMS = "overlapping-bursts", "storm", "programs"
+NAMES = (COLLISIONS, SUBSCRIBERS, ROUNDS, BURSTS, STORM, PROGRAMS)
+TWO_LINKS = 2 * PATH  # [s] of a path that both begins and ends at a device
+ARRIVALS = 1_000_000  # from which Lindley's recursion gives a figure that has no formula
+
+Times = NDArray[np.float64]
 
 
 def draw(generator: random.Random) -> list[Known]:
     """Return one scenario of each family."""
-    return [_draw_collisions(generator), _draw_subscribers(generator), _draw_rounds(generator)]
+    families = (
+        _draw_collisions,
+        _draw_subscribers,
+        _draw_rounds,
+        _draw_bursts,
+        _draw_storm,
+        _draw_programs,
+    )
+    return [draw_one(generator) for draw_one in families]
+
+
+def find_waits(arrivals: Times) -> Times:
+    """Return the waits for a server that takes SERVICE for each arrival (Lindley's recursion).
+
+    @param arrivals [s] ascending, with a row for each run if there are several
+    """
+    backlog = SERVICE * np.arange(arrivals.shape[-1]) - arrivals
+    waits: Times = backlog - np.minimum.accumulate(backlog, axis=-1)
+    return waits
 
 
 def periodic_tail(sources: int, period: float, wait: float) -> float:
@@ -112,6 +142,82 @@ def _draw_rounds(generator: random.Random) -> Known:
         "write throughput": rate,
     }
     return Known(ROUNDS, scenario, truths)
+
+
+def _draw_bursts(generator: random.Random) -> Known:
+    """The broker keeps up with one burst, but not with two that overlap. A run has 10 to 40."""
+    sources = generator.randint(2, 4)
+    interval = round(SERVICE / generator.uniform(0.6, 0.9), 4)
+    length = round(interval * generator.uniform(10, 30), 2)
+    pause = round(length * (sources - 1) / generator.uniform(0.06, 0.2))
+    duration = round(generator.randint(10, 40) * (length + pause) / sources)
+    numbers = np.random.default_rng(generator.randrange(2**32))
+    count = round(ARRIVALS * interval / length / sources)  # of the bursts of each source
+    trains = []
+    for _ in range(sources):
+        lengths = numbers.exponential(length, count)
+        begins = np.cumsum(lengths + numbers.exponential(pause, count)) - lengths
+        sizes = np.ceil(lengths / interval).astype(int)
+        places = np.arange(sizes.sum()) - np.repeat(np.cumsum(sizes) - sizes, sizes)
+        trains.append(np.repeat(begins, sizes) + interval * places)
+    arrivals = np.sort(np.concatenate(trains))
+    arrivals = arrivals[arrivals < min(train[-1] for train in trains)]
+    latencies = PATH + SERVICE + find_waits(arrivals)
+    times = {"interval": f"{interval}s", "burstLength": f"{length}s", "pause": f"{pause}s"}
+    traffic = make_traffic(f"{duration}s", count=sources, arrivals="bursts", **times)
+    truths = {"p99 latency": float(np.quantile(latencies, 0.99)), MEAN: float(latencies.mean())}
+    return Known(BURSTS, {**traffic, **SLOW_BROKER}, truths, SERVICE * len(arrivals) / arrivals[-1])
+
+
+def _draw_storm(generator: random.Random) -> Known:
+    """All sensors authenticate at once, and then at random. The truth is that of such runs."""
+    sensors = generator.randint(40, 120)
+    load = generator.uniform(0.1, 0.4)
+    interval = round(sensors * SERVICE / load, 2)
+    duration = round(interval * generator.uniform(2, 6))
+    numbers = np.random.default_rng(generator.randrange(2**32))
+    later = sensors * duration / interval  # the mean number of a run's other arrivals
+    gaps = numbers.exponential(interval / sensors, (round(ARRIVALS / later / 4), round(2 * later)))
+    arrivals = np.hstack([np.zeros((len(gaps), sensors)), np.cumsum(gaps, axis=1)])
+    latencies = TWO_LINKS + SERVICE + find_waits(arrivals)[arrivals < duration]
+    steps = [
+        {"from": "sensor", "to": "server", "size": "60B"},
+        {"from": "server", "time": f"{SERVICE}s", "to": "sensor", "size": "60B"},
+    ]
+    authentication = {
+        "parties": {"sensor": sensors, "server": 1},
+        "arrivals": "poisson",
+        "interval": f"{interval}s",
+        "duration": f"{duration}s",
+        "startSpread": "0s",
+        "udp": {"retransmissionTimeout": "10s"},
+        "schemes": {"ours": steps},
+    }
+    truths = {P95: float(np.quantile(latencies, 0.95)), MEAN: float(latencies.mean())}
+    return Known(STORM, {**MESSAGE_LEVEL, "authentication": authentication}, truths, load)
+
+
+def _draw_programs(generator: random.Random) -> Known:
+    """Programs that sleep for random times make an M/D/1 queue, and periodic ones N*D/D/1."""
+    from scipy.optimize import brentq
+
+    meters = generator.randint(5, 20)
+    period = round(meters / generator.uniform(0.3, 0.7))  # in service times
+    load = meters / period
+    is_periodic = generator.random() < 0.5
+    mean, tail = mean_wait(load), wait_quantile(load, 0.95)
+    if is_periodic:
+        mean = periodic_wait(meters, period)
+        tail = brentq(lambda time: periodic_tail(meters, period, time) - 0.05, 0, meters)
+    module = f"{__package__}.known_programs"
+    parameters = {"interval": round(period * SERVICE, 2), "is_periodic": is_periodic}
+    devices = {
+        "duration": f"{generator.randint(20, 40)}s",
+        "meter": {"program": f"{module}:meter", "count": meters, "parameters": parameters},
+        "collector": {"program": f"{module}:collector"},
+    }
+    truths = {MEAN: TWO_LINKS + SERVICE * (1 + mean), P95: TWO_LINKS + SERVICE * (1 + tail)}
+    return Known(PROGRAMS, {**MESSAGE_LEVEL, **SLOW_BROKER, "devices": devices}, truths, load)
 
 
 def _make_round(label: str, operation: str, count: int, control: str, rate: int) -> dict[str, Any]:
