@@ -238,7 +238,6 @@ DeviceNode::DeepSleep(Time duration,
            "verification stay connected and cannot sleep");
     Demand(!m_requests.isSleeping, "one deep sleep at a time");
     m_requests.isSleeping = m_isRunning;
-    m_sleepBegan(duration);
     Disconnect(
         timeout,
         [this, duration, asleep = Guard(std::move(asleep)), awake = Guard(std::move(awake))] {

@@ -363,3 +363,28 @@ def test_sleeps_that_vary_little_give_a_trial_once_they_have_moved_the_phase(jit
     _, value = count_trials({"devices": devices}, "p99 meter.publish latency")
 
     assert value.trials == pytest.approx(expected, rel=0.15) and value.has_phases is (expected == 2)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_random", [True, False])
+def test_the_gaps_of_a_plug_in_and_deep_sleeps_are_draws_if_they_are_random(is_random):
+    def gaps(node):
+        while True:
+            yield node.random.exponential(10) if is_random else 10
+
+    async def meter(node):
+        while True:
+            await node.deep_sleep(node.random.exponential(10) if is_random else 10)
+            await node.connect()
+            await node.publish("meter", "1", qos=1)
+
+    traffic = {"duration": "10min", "publishers": {"arrivals": gaps}}
+    devices = {"duration": "10min", "meter": {"program": meter}}
+
+    for scenario, term in (
+        ({"traffic": traffic}, "p99 latency"),
+        ({"devices": devices}, "p99 meter.publish latency"),
+    ):
+        _, value = count_trials(scenario, term)
+
+        assert value.count > 30 and value.trials == (value.count if is_random else 1)
