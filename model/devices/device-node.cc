@@ -126,7 +126,11 @@ DeviceNode::GetTypeId()
                             .AddTraceSource("OperationEnded",
                                             "The outcome of an operation is known",
                                             MakeTraceSourceAccessor(&DeviceNode::m_operationEnded),
-                                            "ns3::iotledger::DeviceNode::OperationCallback");
+                                            "ns3::iotledger::DeviceNode::OperationCallback")
+                            .AddTraceSource("SleepBegan",
+                                            "The program has called After or DeepSleep",
+                                            MakeTraceSourceAccessor(&DeviceNode::m_sleepBegan),
+                                            "ns3::iotledger::DeviceNode::SleepCallback");
     return tid;
 }
 
@@ -247,6 +251,7 @@ void
 DeviceNode::After(Time delay, std::function<void()> done)
 {
     Demand(!delay.IsStrictlyNegative(), "a time from 0");
+    m_sleepBegan(delay);
     Simulator::Schedule(delay, [done = Guard(std::move(done))] { done(); });
 }
 

@@ -100,7 +100,7 @@ def test_copies_do_not_make_a_loss_of_zero_more_certain(monkeypatch, most_rows, 
     loss, delivery = (figure.evaluated[1].interval() for figure in result.answer.figures)
     assert known_answers.blocking(10 / 12, 10) < 0.999 * bound < loss.high < widest * bound
     assert delivery.low == pytest.approx(1 - loss.high)
-    assert "This verdict is unreliable" in result.answer.sentences[0]
+    assert "(unreliable: " in result.answer.sentences[0]
 
 
 @pytest.mark.parametrize(
@@ -202,11 +202,189 @@ def test_runs_that_lack_every_collision_are_undecided():
 def test_few_verdicts_about_the_drawn_families_are_wrong(tmp_path):
     rows = theory.run(tmp_path, None, range(7, 8), known_families.NAMES)
 
-    wrong = rows.dropna(subset="bound").groupby("method")["is_wrong"].mean()
+    verdicts = rows.dropna(subset="bound")
+    wrong = verdicts[~theory.is_far(verdicts)].groupby("method")["is_wrong"].mean()
+    far = verdicts[theory.is_far(verdicts) & (verdicts["method"] == theory.SETTLED)]
     assert wrong[theory.PLAIN] <= 0.03 and wrong[theory.PRECISE] <= 0.01
+    assert wrong[theory.SETTLED] <= 0.03 and far["is_doubted"].mean() <= 0.05
+
+
+def test_the_recursion_gives_the_mean_wait_of_an_md1_queue():
+    gaps = np.random.default_rng(1).exponential(known_answers.SERVICE / 0.5, 200_000)
+
+    waits = known_families.find_waits(np.cumsum(gaps)) / known_answers.SERVICE
+
+    assert waits.mean() == pytest.approx(known_answers.mean_wait(0.5), rel=0.03)
 
 
 def test_each_draw_of_the_families_has_other_parameters():
     first, second = (known_families.draw(random.Random(seed)) for seed in (1, 2))
 
     assert all(one.truths != other.truths for one, other in zip(first, second))
+
+
+def bursts_of_readers(**keys):
+    """A burst loads the server to 80 %, and two that overlap overload it."""
+    steps = [
+        {"from": "reader", "to": "server", "size": "60B"},
+        {"from": "server", "time": "40ms", "to": "reader", "size": "60B"},
+    ]
+    arrivals = {"arrivals": "bursts", "interval": "50ms", "burstLength": "3s", "pause": "120s"}
+    authentication = {
+        "parties": {"reader": 2, "server": 1},
+        **arrivals,
+        "duration": "5min",
+        "udp": {"retransmissionTimeout": "20s"},
+        "schemes": {"ours": steps},
+        **keys,
+    }
+    return {**MESSAGE_LEVEL, "seed": 2, "authentication": authentication}
+
+
+def count_trials(scenario, term, **options):
+    result = il.run({**MESSAGE_LEVEL, **scenario, "answer": [term]}, **options)
+    return result, result.answer.figures[0].evaluated[1]
+
+
+BURSTS = {"arrivals": "bursts", "interval": "100ms", "burstLength": "1s", "pause": "1000s"}
+
+
+@pytest.mark.parametrize("has_draws", [True, False])
+@pytest.mark.parametrize(
+    "scenario, term, table, sender, begin",
+    [
+        (
+            {"traffic": {"duration": "1h", "publishers": {"count": 3, **BURSTS}}},
+            "p99 latency",
+            *("telemetry", "publisher", "sent_s"),
+        ),
+        (
+            bursts_of_readers(**BURSTS, duration="1h"),
+            "p99 latency",
+            *("authentications", "node", "start_s"),
+        ),
+    ],
+)
+def test_a_burst_is_one_trial(scenario, term, table, sender, begin, has_draws, monkeypatch):
+    """A result of an earlier release has no draws."""
+    if not has_draws:
+        monkeypatch.setattr("iotledger._subjects.trials.DRAWS", "absent")
+
+    result, value = count_trials(scenario, term)
+
+    gaps = getattr(result, table).groupby(sender)[begin].diff()
+    bursts = (~np.isclose(gaps, 0.1)).sum()
+    assert value.trials == bursts < value.count / 4 and not value.has_phases
+
+
+@pytest.mark.long
+def test_a_run_in_partitions_has_the_draws_of_all_of_them(quick):
+    """The partition of the first broker has no publisher."""
+    traffic = {"duration": "1h", "publishers": {"count": 4, **BURSTS}}
+    scenario = {**MESSAGE_LEVEL, "mqtt.bridgedBrokers": 2, "traffic": traffic}
+    scenario |= {"network.topology.type": "star", "network.trunk.delay": "10ms"}
+
+    whole, cut = (il.sweep(scenario, cores=cores).draws for cores in (None, 1))
+
+    assert len(whole) > 4 and sorted(cut["node"]) == sorted(whole["node"])
+
+
+@pytest.mark.long
+def test_the_bursts_of_key_verification_are_trials():
+    keys = {"devices": 3, "registration": "provisioned", "payload": "100B", "duration": "1h"}
+
+    result, value = count_trials({"keyVerification": {**keys, **BURSTS}}, "p99 pubcheck latency")
+
+    assert set(result.draws["kind"]) == {"burst"}
+    assert value.trials == (len(result.draws) - 3) < value.count / 4  # the last lie beyond the end
+
+
+@pytest.mark.long
+def test_precision_does_not_take_fifty_lucky_bursts_for_thousands_of_trials():
+    """By Lindley's recursion, the p99 latency is 1.28 s. The first ten runs have no overlap."""
+    answer, check = first_check(bursts_of_readers(), "p99 latency < 100ms", precision=0.05)
+
+    assert not check.passed and not answer.sentences[0].startswith("Yes")
+
+
+@pytest.mark.long
+def test_precision_only_repeats_a_storm():
+    """The 100 first authentications take up to 2 s, and are a quarter of all: the p95 is 1.7 s."""
+    storm = bursts_of_readers(arrivals="poisson", interval="10s", duration="30s", startSpread="0s")
+    keys = storm["authentication"]
+    del keys["burstLength"], keys["pause"]
+    keys["parties"]["reader"], keys["schemes"]["ours"][1]["time"] = 100, "20ms"
+
+    answer = il.run({**storm, "answer": ["p95 latency"]}, precision=0.05).answer
+
+    assert answer.stage.endswith("runs of 30 s")
+    assert answer.figures[0].values[1] == pytest.approx(1.7, rel=0.1)
+
+
+def test_each_random_sleep_of_a_program_is_a_trial_and_so_is_each_reply():
+    async def thermostat(node):
+        await node.subscribe(f"set/{node.number}", qos=1)
+        while True:
+            await node.sleep(node.random.exponential(2))
+            with node.operation("ask", timeout="1s"):
+                node.publish("ask", node.number, qos=1)
+                await node.receive()
+
+    async def controller(node):
+        await node.subscribe("ask", qos=1)
+        while request := await node.receive():
+            await node.compute("10ms")
+            node.publish(f"set/{request.text}", "21.5", qos=1)
+
+    devices = {
+        "duration": "14s",
+        "thermostat": {"program": thermostat, "count": 100, "startDelay": "2s"},
+        "controller": {"program": controller},
+    }
+    condition = "ask loss < 1% and controller loss < 5%"
+
+    result = il.run({**MESSAGE_LEVEL, "devices": devices, "require": condition})
+
+    assert [(check.passed, check.caveat) for check in result.answer.checks[1]] == [(True, "")] * 2
+    assert set(result.draws["kind"]) == {"sleep", "message"}
+
+
+@pytest.mark.parametrize("jitter, expected", [(0.0, 2), (0.001, 2), (0.025, 2 * 200 / 12)])
+def test_sleeps_that_vary_little_give_a_trial_once_they_have_moved_the_phase(jitter, expected):
+    """Sleeps of 100 ± 25 ms have a deviation of 14.4 ms, so 12 of them have one of 50 ms."""
+
+    async def meter(node):
+        while True:
+            node.publish("meter", node.random.random(), qos=1)
+            await node.sleep(0.1 + node.random.uniform(-jitter, jitter))
+
+    devices = {"duration": "20s", "startSpread": "0s", "meter": {"program": meter, "count": 2}}
+
+    _, value = count_trials({"devices": devices}, "p99 meter.publish latency")
+
+    assert value.trials == pytest.approx(expected, rel=0.15) and value.has_phases is (expected == 2)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_random", [True, False])
+def test_the_gaps_of_a_plug_in_and_deep_sleeps_are_draws_if_they_are_random(is_random):
+    def gaps(node):
+        while True:
+            yield node.random.exponential(10) if is_random else 10
+
+    async def meter(node):
+        while True:
+            await node.deep_sleep(node.random.exponential(10) if is_random else 10)
+            await node.connect()
+            await node.publish("meter", "1", qos=1)
+
+    traffic = {"duration": "10min", "publishers": {"arrivals": gaps}}
+    devices = {"duration": "10min", "meter": {"program": meter}}
+
+    for scenario, term in (
+        ({"traffic": traffic}, "p99 latency"),
+        ({"devices": devices}, "p99 meter.publish latency"),
+    ):
+        _, value = count_trials(scenario, term)
+
+        assert value.count > 30 and value.trials == (value.count if is_random else 1)
