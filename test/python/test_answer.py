@@ -511,7 +511,10 @@ def test_find_and_compare_print_json(capfd):
     (row,) = said["rows"]
     assert said["verdict"] == "untested"
     assert "difference is in telemetry.latency max" in said["answer"][1]
-    assert " ".join(printed.err.split()).startswith(" ".join([said["question"], *said["answer"]]))
+    assert said["answer"][0] == "Untested."
+    assert " ".join(printed.err.split()).startswith(
+        f"{said['question']} In B, telemetry.latency max is {row['ratio']:.3g} times as high"
+    )
     options = ["--while", "p95 latency < 1us", "--tries", "1", "--json", "--as-written"]
     assert cli.main(["find", "plant.yaml", "link.delay", *options]) == 1
     limit = strict(capfd.readouterr().out)

@@ -309,8 +309,8 @@ def test_the_report_of_a_comparison_has_the_differences_both_networks_and_the_ra
     page, text, plots = read(path)
     rows = found.select().dropna(subset=["ratio"])
 
-    assert "How does slow (B) differ from outage (A)? untested The loss with qos " in text
-    assert "Latencies cover only what succeeded. The largest difference is in " in text
+    assert "How does slow (B) differ from outage (A)? The loss with qos " in text
+    assert "Latencies cover only what succeeded. In B, " in text
     assert "network.link.delay is 5ms in A and 50ms in B" in text
     assert (
         text.index("A: outage")

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+from dataclasses import dataclass
 from typing import Sequence
 
 from .._base.definitions import LOSS
@@ -21,11 +22,16 @@ from .._wording.answer_sentences import Places
 from .pairing import Pair
 
 
-def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
-    """Return a sentence about the failure rate that differs most.
+@dataclass(frozen=True)
+class Losses:
+    """What a comparison says about the failure rate that differs most."""
 
-    There is none if nothing fails.
-    """
+    sentences: Sequence[str] = ()  # none if nothing fails
+    are_different: bool = False
+
+
+def compare(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> Losses:
+    """Return the sentence about the failure rate that differs most."""
     term = conditions.parse_term(LOSS)
     of_a, of_b = (
         {(metric.operations, metric.subject): metric for metric in side.find(term)}
@@ -41,7 +47,7 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
                 difference = abs((second or 0.0) - (first or 0.0))
                 found.append((difference, second or 0.0, label, pair, first, second))
     if not found:
-        return []
+        return Losses()
     _, _, label, pair, first, second = max(found, key=lambda entry: entry[:2])
     place = ", ".join(
         f"{name} {short_labels(other.values[key] for other in pairs)[pair.values[key]]}"
@@ -52,7 +58,7 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
         for share in (second, first)
     )
     shares = f"{in_b} in both" if in_a == in_b else f"{in_b} in B and {in_a} in A"
-    return [f"The {label}{place and f' with {place}'} is {shares}."]
+    return Losses([f"The {label}{place and f' with {place}'} is {shares}."], in_a != in_b)
 
 
 def tell_lengths(a: Tables, b: Tables, pairs: Sequence[Pair]) -> list[str]:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""comparison.html: the verdict on two results, their networks, and their figures side by side."""
+"""comparison.html: the answer on two results, their networks, and their figures side by side."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ import pandas as pd
 from .._base.text import clipped
 from .._figures import panels, report_page
 from .._figures.report_figures import AXIS, Figure, layout, literal, title
-from .._figures.report_page import MAX_ROWS, Fact, Network, Opening, Section, Table, Verdict
+from .._figures.report_page import MAX_ROWS, Fact, Network, Opening, Section, Table
 from .._results.result import Result
 from .._subjects import network
 from .._trust.trust import Trust
@@ -46,7 +46,8 @@ def write(
     differences: Mapping[str, tuple[str, str]],
     notes: Sequence[str],
     trusts: Sequence[Trust],
-    answer: comparison_answer.Answer,
+    question: str,
+    sentences: Sequence[str],
 ) -> Path:
     """Writes the page.
 
@@ -81,9 +82,9 @@ def write(
     if "A" in boxes and boxes["A"] == boxes.get("B"):
         boxes = {"A and B": boxes["A"]}
     opening = Opening(
-        answer.question,
-        answer.sentences,
-        Verdict(answer.verdict),
+        question,
+        sentences,
+        None,
         [_ratios(ranked, records, keys)] if ranked else [],
         _joined([picture for picture in pictures if picture]),
         facts,

@@ -22,10 +22,7 @@ MOST_NAMES = 3  # of quantities in an error
 MOST_DIFFERENCES = 12  # of the scenarios, that are printed
 MOST_ROWS = 200
 LONGEST = 60  # letters of a scenario's value
-SINGLE = (
-    "untested: a single run has no confidence interval, so the difference may be due to chance.\n"
-    "To test it, run both scenarios with --set sweep.repetitions=5."
-)
+CLOSE = 0.01  # distance from 1 within which a ratio has a further digit
 
 
 def some(names: pd.Series) -> str:
@@ -97,8 +94,6 @@ def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
         print(f"and {len(rows) - MOST_ROWS} more rows: select a quantity or a statistic")
     if ((rows["verdict"] == "unclear") & ((rows["low"] > 1) | (rows["high"] < 1))).any():
         print("unclear: among so many rows, an interval can miss 1 by chance (Holm's correction).")
-    if (rows["verdict"] == "untested").any():
-        print(SINGLE)
 
 
 def tell_value(row: Mapping[str, Any], side: str) -> str:
@@ -118,4 +113,6 @@ def tell_ratio(value: float) -> str:
     """A ratio, or an end of its interval."""
     if math.isinf(value):
         return "∞" if value > 0 else "-∞"
+    if 0 < abs(value - 1) < CLOSE:
+        return f"{value:.3f}"
     return f"{value:.2f}" if 0.1 <= abs(value) < 10 else rounded(value, 2 if abs(value) < 1 else 3)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import math
 import os
-import textwrap
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterable, Sequence
@@ -18,7 +17,6 @@ from .._base import notebook
 from .._base.definitions import CAPACITIES, CAPACITY
 from .._base.files import replacing
 from .._base.points import file_name, short_labels, swept_cell
-from .._base.text import WIDTH
 from .._evaluation.samples import Samples
 from .._evaluation.value import Value
 from .._results.merge import write_text
@@ -178,19 +176,40 @@ class Comparison:
     def answer(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> comparison_answer.Answer:
-        """Returns the `question`, `verdict` and `sentences` of the report, for the rows that
+        """Returns the `question`, `verdict` and `sentences` of `compare --json`, for the rows that
         `select` returns.
         """
         rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
-        sides = (self.a._evaluated, self.b._evaluated, self._pairs)
         return comparison_answer.of(
             self.a.folder.resolve().name,
             self.b.folder.resolve().name,
             rows,
             self._keys,
-            comparison_losses.tell(self.a._evaluator, self.b._evaluator, self._pairs),
-            comparison_losses.tell_lengths(*sides) + comparison_losses.tell_overloads(*sides),
+            self._losses.sentences,
+            self._caveats,
         )
+
+    @cached_property
+    def _losses(self) -> comparison_losses.Losses:
+        return comparison_losses.compare(self.a._evaluator, self.b._evaluator, self._pairs)
+
+    @cached_property
+    def _caveats(self) -> list[str]:
+        sides = (self.a._evaluated, self.b._evaluated, self._pairs)
+        return comparison_losses.tell_lengths(*sides) + comparison_losses.tell_overloads(*sides)
+
+    def _write_opening(self, selected: pd.DataFrame) -> list[str]:
+        """Return the sentences for a reader. Different losses come first, as they bias the rest."""
+        rows: list[Any] = self._labelled(selected).to_dict("records")
+        difference = comparison_answer.write_opening(rows, self._keys, self._count_runs)
+        losses = comparison_answer.qualify_losses(self._losses.sentences, rows)
+        if self._losses.are_different:
+            return [*losses, *difference, *self._caveats]
+        return [*difference, *losses, *self._caveats]
+
+    def _count_runs(self, row: comparison_answer.Row) -> int:
+        of_a, of_b = self.a._evaluated.runs[row["point_a"]], self.b._evaluated.runs[row["point_b"]]
+        return min(len(of_a), len(of_b))
 
     def print(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
@@ -200,8 +219,8 @@ class Comparison:
         """
         quantity, statistic = _listed(quantity), _listed(statistic)
         rows, answer = self.select(quantity, statistic), self.answer(quantity, statistic)
-        for text in (answer.question, " ".join(answer.said)):
-            print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
+        for text in (answer.question, " ".join(self._write_opening(rows))):
+            print("\n".join(terminal.wrap(text)))
         print(f"\nA: {self.a.folder}\nB: {self.b.folder}")
         comparison_text.print_differences(self.differences, self.notes)
         comparison_text.print_rows(self._labelled(rows), self._keys)
@@ -252,14 +271,15 @@ class Comparison:
         quantity: str | Iterable[str] = (),
         statistic: str | Iterable[str] = (),
     ) -> Path:
-        """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns
+        """Writes comparison.html, with the answer, both networks and the rows of `select`. Returns
         its path.
         """
         from .._figures.report_page import sentence
         from . import comparison_report
 
         quantity, statistic = _listed(quantity), _listed(statistic)
-        rows = self._marked(self._labelled(self.select(quantity, statistic)))
+        selected = self.select(quantity, statistic)
+        rows = self._marked(self._labelled(selected))
         Path(out).mkdir(parents=True, exist_ok=True)
         return comparison_report.write(
             Path(out),
@@ -270,7 +290,8 @@ class Comparison:
             self.differences,
             [*self.notes, *map(sentence, self.warnings)],
             self.trust,
-            self.answer(quantity, statistic),
+            self.answer(quantity, statistic).question,
+            self._write_opening(selected),
         )
 
     def _saved(self) -> pd.DataFrame:
@@ -305,7 +326,7 @@ class Comparison:
         ]
         return notebook.output(
             notebook.heading(answer.question),
-            notebook.paragraph(" ".join(answer.said)),
+            notebook.paragraph(" ".join(self._write_opening(self.select()))),
             notebook.table(["key", "A", "B"], differences, text_columns=3),
             *map(notebook.paragraph, self.notes),
             *(notebook.paragraph(warning, "warning") for warning in self.warnings),
