@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 from dataclasses import dataclass, field, replace
-from typing import Any, Iterable, Sequence
+from typing import Any, Iterable, Mapping, Sequence
 
 import numpy as np
 import pandas as pd
@@ -46,6 +46,7 @@ CATEGORIES = ("qos", "version", "protocolVersion", "mosquitto", "acks", "seed", 
 NAMES = {"keyVerification.devices": "number of devices"}  # of keys
 UNITS = {"keyVerification.rate": "1/s"}  # of keys whose values are written without one
 PALE = 0.3  # the opacity of a bar whose length is no result
+LIGHTEST = 0.6  # the share of white in the lightest shade of a design's colour
 MAX_STEPS = 400  # of a drawn distribution
 
 Row = dict[str, Any]  # of a summary, by column
@@ -211,6 +212,35 @@ def colours_in(summary: pd.DataFrame, frame: Frame) -> dict[str, str]:
     return colours_of(label_of(frame, values) for values in sorted(found, key=lambda values: [*map(_order, values)]))
 
 
+def colours_of_points(values: Mapping[int, Sequence[str]], keys: Sequence[str], shown: Sequence[int]) -> dict[int, str]:
+    """The colours of a plot with a curve for each of some points: shades of their designs' colours, if there are any.
+
+    @param values of the swept keys at every point
+    """
+    swept = pd.DataFrame(list(values.values()), columns=list(keys))
+    frame = layout(swept, keys)
+    if not frame.curve_keys:
+        points = list(values if len(values) <= len(CURVE_COLOURS) else shown)
+        return {point: CURVE_COLOURS[points.index(point) % len(CURVE_COLOURS)] for point in shown}
+    designs: dict[str, list[int]] = {}
+    for point in shown:
+        design = label_of(frame, [values[point][keys.index(key)] for key in frame.curve_keys])
+        designs.setdefault(design, []).append(point)
+    colours = colours_in(swept, frame)
+    return {point: shade for design, points in designs.items()
+            for point, shade in zip(points, shades_of(colours[design], len(points)))}
+
+
+def shades_of(colour: str, count: int) -> list[str]:
+    """A colour, and then ever lighter shades of it."""
+    return [colour, *(lighten(colour, LIGHTEST * step / (count - 1)) for step in range(1, count))]
+
+
+def lighten(colour: str, share: float) -> str:
+    """A colour mixed with a share of white."""
+    return "#" + "".join(f"{round(part + share * (255 - part)):02x}" for part in bytes.fromhex(colour[1:]))
+
+
 def colours_of(labels: Iterable[str]) -> dict[str, str]:
     """A colour for each of some curves."""
     return {label: CURVE_COLOURS[number % len(CURVE_COLOURS)] for number, label in enumerate(labels)}
@@ -300,7 +330,9 @@ def tick_text(text: str) -> str:
 
 
 def tick_texts(frame: Frame) -> list[str]:
-    """What is written at the places of x: nothing where it would run into its neighbour."""
+    """What is written at the places of x: every name, but no number that would run into its neighbour."""
+    if not frame.numeric:
+        return [value_text(frame, text) for text in frame.texts]
     spots = [math.log(place) if frame.log else place for place in places(frame)]
     span = (spots[-1] - spots[0]) or 1.0
     shown: list[str] = []

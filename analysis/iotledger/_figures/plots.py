@@ -48,33 +48,45 @@ def draw(summary: pd.DataFrame, keys: list[str], latencies: Mapping[str, pd.Seri
 
 
 def _latency(summary: pd.DataFrame, frame: Frame, names: Mapping[str, str]) -> Picture:
-    colours, across = figures.colours_in(summary, frame), _across(frame)
+    colours = figures.colours_in(summary, frame)
     panels, shown, explained = [], set(), []
     for name, text in names.items():
         found = figures.curves(summary, frame, f"{name}.latency")
-        means = [value for curve in found for value in curve.mean]
-        marks: list[Mark] = []
-        gaps = []
-        for number, curve in enumerate(found):
-            colour = colours[curve.label]
-            shift = 0.0 if frame.numeric else (number - (len(found) - 1) / 2) * 0.8 / len(found)
-            if frame.numeric:
-                marks += [mark for stretch in curve.stretches() for mark in _band(stretch, colour, means)]
-            else:
-                marks += _bars(curve, colour, shift, 0.8 / len(found))
-            lift = 0.0 if frame.numeric else 0.04 * max(means, default=0.0)  # above a bar
-            marks += [Glyph([x + shift], [mean + lift], colour, mark.symbols[0].character)
-                      for x, mean, mark in zip(curve.x, curve.mean, curve.marks) if mark.symbols]
-            gaps += [(Gap(gap.x + shift, gap.mark), colour) for gap in curve.gaps]
-            shown.add(curve.label)
-            explained += [*curve.marks, *(gap.mark for gap in curve.gaps)]
-        vertical = _axis([y for mark in marks for y in mark.y], frame.numeric and figures.wide(means), _tick,
-                         "" if panels else "mean latency", from_zero=True)
-        panel = Panel(figures.title_of(text), across, vertical if means else vertical._replace(ticks={}), marks)
-        panels.append(_with_strip(panel, gaps) if gaps else panel)
+        unit = "" if panels else "mean latency"
+        panels.append(draw_curves(figures.title_of(text), found, frame, colours, _tick, unit))
+        shown.update(curve.label for curve in found)
+        explained += [mark for curve in found for mark in (*curve.marks, *(gap.mark for gap in curve.gaps))]
     kind = Line if frame.numeric else Box
     legend = {label: kind((), (), colour) for label, colour in colours.items() if label in shown and label}
-    return Picture([panels], (430, 400), {**legend, **_key(explained)})
+    return Picture([panels], (430, 400), {**legend, **explain_symbols(explained)})
+
+
+def draw_curves(title: str, curves: Sequence[Curve], frame: Frame, colours: Mapping[str, str],
+                tick: Callable[[float], str], unit: str, levels: Mapping[float, str] = {}) -> Panel:
+    """Curves over the main swept key, as bars if its values are categories.
+
+    @param tick makes the text of a value @param unit the title of their axis @param levels lines, with their colours
+    """
+    across, means = _across(frame), [value for curve in curves for value in curve.mean]
+    marks: list[Mark] = [Line((across.low, across.high), (level, level), colour, width=2)
+                         for level, colour in levels.items()]
+    gaps = []
+    for number, curve in enumerate(curves):
+        colour = colours[curve.label]
+        shift = 0.0 if frame.numeric else (number - (len(curves) - 1) / 2) * 0.8 / len(curves)
+        if frame.numeric:
+            marks += [mark for stretch in curve.stretches() for mark in _band(stretch, colour, [*means, *levels])]
+        else:
+            marks += _bars(curve, colour, shift, 0.8 / len(curves))
+        lift = 0.0 if frame.numeric else 0.04 * max(means, default=0.0)  # above a bar
+        marks += [Glyph([x + shift], [mean + lift], colour, mark.symbols[0].character)
+                  for x, mean, mark in zip(curve.x, curve.mean, curve.marks) if mark.symbols]
+        gaps += [(Gap(gap.x + shift, gap.mark), colour) for gap in curve.gaps]
+    heights = [y for mark in marks for y in mark.y]
+    vertical = _axis(heights, frame.numeric and figures.wide([*means, *levels]), tick, unit,
+                     from_zero=min([*means, *levels], default=0.0) >= 0)
+    panel = Panel(title, across, vertical if means or levels else vertical._replace(ticks={}), marks)
+    return _with_strip(panel, gaps) if gaps else panel
 
 
 def _with_strip(panel: Panel, gaps: list[tuple[Gap, str]]) -> Panel:
@@ -90,7 +102,7 @@ def _with_strip(panel: Panel, gaps: list[tuple[Gap, str]]) -> Panel:
                  [*panel.marks, border, *glyphs])
 
 
-def _key(marks: Iterable[point_marks.Mark]) -> dict[str, Mark]:
+def explain_symbols(marks: Iterable[point_marks.Mark]) -> dict[str, Mark]:
     """The entries of a legend that explain symbols."""
     return {symbol.words: Glyph((), (), png.PALE, symbol.character) for symbol in point_marks.symbols_in(marks)}
 
@@ -182,7 +194,7 @@ def _parts(summary: pd.DataFrame, frame: Frame, names: Mapping[str, str]) -> Pic
              for column, (title, bars) in enumerate(cells)] for cells in grid if cells]
     return Picture(rows, (680 if max(map(len, rows)) == 1 else 420, 200 if len(rows) > 1 else 260),
                    {**{name: shown[part] for part, name in STAGE_LABELS.items() if part in shown},
-                    **_key(bar.mark for cells in grid for _, bars in cells for bar in bars)})
+                    **explain_symbols(bar.mark for cells in grid for _, bars in cells for bar in bars)})
 
 
 def _grid(summary: pd.DataFrame, frame: Frame,
@@ -208,11 +220,7 @@ def _stack(bars: list[Bar], shown: dict[str, Box]) -> list[Box]:
         for part, colour in figures.PART_COLOURS.items():
             if bar.whole and (share := bar.parts.get(part, 0.0) / bar.whole):
                 shown[part] = Box((place - 0.36, place + 0.36), (base, base + share), colour)
-                boxes.append(shown[part]._replace(colour=_pale(colour)) if bar.mark.is_withheld else shown[part])
+                pale = shown[part]._replace(colour=figures.lighten(colour, 1 - PALE))
+                boxes.append(pale if bar.mark.is_withheld else shown[part])
                 base += share
     return boxes
-
-
-def _pale(colour: str) -> str:
-    """A colour as it looks with the opacity PALE on white."""
-    return "#" + "".join(f"{round(255 - PALE * (255 - part)):02x}" for part in bytes.fromhex(colour[1:]))

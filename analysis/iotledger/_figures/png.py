@@ -203,13 +203,14 @@ def _lay_out(picture: Picture) -> tuple[list[tuple[Panel, _Place]], int, int]:
     for row in picture.rows:
         top = bottom + MARGIN + max(_heading_height(panel) for panel in row)
         places += [(panel, _Place(left, top, width, height)) for panel, left in zip(row, lefts)]
-        bottom = top + height + TICK + LINE_HEIGHT
+        bottom = top + height + TICK + max(_labels_height(panel.x, width) for panel in row)
         if any(panel.x.title for panel in row):
             bottom += LINE_HEIGHT + GAP
     overhang = max(
         _width(text) // 2 - round((1 - panel.x.share(value)) * width)
         for panel in panels
         for value, text in (*panel.x.ticks.items(), (panel.x.high, ""))
+        if not (text and _is_upright(panel.x, width))
     )
     return places, right + overhang + MARGIN, bottom + MARGIN
 
@@ -224,12 +225,28 @@ def _labels_width(axis: Axis) -> int:
 
 def _least_width(panel: Panel) -> int:
     """Return the width that a panel needs for its titles, and for each bar's label and note."""
-    per_bar = 0
+    widths = [_width(panel.title, TITLE), _width(panel.x.title)]
     if not panel.x.has_grid:
         notes = [note for _, note in panel.notes]
-        per_bar = max(_widest(panel.x.ticks.values()), _widest(notes, SMALL)) + GAP
-    all_bars = min(math.ceil(per_bar * (panel.x.high - panel.x.low)), MOST_WIDTH)
-    return max(_width(panel.title, TITLE), _width(panel.x.title), all_bars)
+        widths.append(min(_width_of_bars(panel.x, _widest(notes, SMALL)), MOST_WIDTH))
+        is_upright = _is_upright(panel.x, MOST_WIDTH)
+        per_label = TEXT.size if is_upright else _widest(panel.x.ticks.values())
+        widths.append(_width_of_bars(panel.x, per_label))
+    return max(widths)
+
+
+def _width_of_bars(axis: Axis, per_bar: int) -> int:
+    return math.ceil((per_bar + GAP) * (axis.high - axis.low))
+
+
+def _is_upright(axis: Axis, width: int) -> bool:
+    """Return whether the labels of bars have to be turned, so that each has room in a width."""
+    return not axis.has_grid and _width_of_bars(axis, _widest(axis.ticks.values())) > width
+
+
+def _labels_height(axis: Axis, width: int) -> int:
+    """Return the height of the tick labels of a horizontal axis."""
+    return _widest(axis.ticks.values()) + GAP if _is_upright(axis, width) else LINE_HEIGHT
 
 
 def _heading_height(panel: Panel) -> int:
@@ -262,17 +279,27 @@ def _draw_axes(image: Image.Image, panel: Panel, place: _Place) -> None:
     draw.line((left - 2, top, left - 2, bottom + 1), FRAME, 2)
     draw.line((left - 2, bottom, right, bottom), FRAME, 2)
     tick_labels = [(across(x), text) for x, text in panel.x.ticks.items()]
-    _write_row(image, tick_labels, bottom + TICK + LINE_HEIGHT - 3, TEXT)
+    if _is_upright(panel.x, place.width):
+        for x, text in tick_labels:
+            image.paste(_turn(text), (x - LINE_HEIGHT // 2, bottom + TICK + GAP))
+    else:
+        _write_row(image, tick_labels, bottom + TICK + LINE_HEIGHT - 3, TEXT)
     _write_row(image, [(across(x), text) for x, text in panel.notes], top - GAP, SMALL)
     center = (left + right) // 2
     _write(image, (center, top - _heading_height(panel)), panel.title, "ma", font=TITLE)
-    _write(image, (center, bottom + TICK + LINE_HEIGHT + GAP), panel.x.title, "ma")
+    below_labels = bottom + TICK + _labels_height(panel.x, place.width) + GAP
+    _write(image, (center, below_labels), panel.x.title, "ma")
     if panel.y.title:
-        flat = Image.new("RGB", (_width(panel.y.title), LINE_HEIGHT), "white")
-        _write(flat, (0, 0), panel.y.title, "la")
+        title = _turn(panel.y.title, "black")
         title_left = left - TICK - 2 * GAP - _widest(panel.y.ticks.values()) - LINE_HEIGHT
-        title_top = (top + bottom - flat.width) // 2
-        image.paste(flat.rotate(90, expand=True), (title_left, title_top))
+        image.paste(title, (title_left, (top + bottom - title.height) // 2))
+
+
+def _turn(text: str, colour: str = PALE) -> Image.Image:
+    """Return a text that reads upwards."""
+    flat = Image.new("RGB", (_width(text), LINE_HEIGHT), "white")
+    _write(flat, (0, 0), text, "la", colour)
+    return flat.rotate(90, expand=True)
 
 
 def _draw_marks(image: Image.Image, panel: Panel, place: _Place) -> None:

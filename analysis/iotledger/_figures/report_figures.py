@@ -324,7 +324,7 @@ def distribution(latencies: Mapping[str, pd.Series], noun: str, withheld: Collec
 
 
 def distributions(steps: list[tuple[str, list[float], list[float]]], heading: str, noun: str,
-                  withheld: Collection[str] = ()) -> Figure:
+                  withheld: Collection[str] = (), colours: Iterable[str] = figures.CURVE_COLOURS) -> Figure:
     """Distribution functions of latency.
 
     @param steps name, values [s] and shares of each
@@ -341,7 +341,7 @@ def distributions(steps: list[tuple[str, list[float], list[float]]], heading: st
              "legendgroup": name,
              "line": {"shape": "hv", "color": colour, "width": 2, "dash": "dot" if name in withheld else "solid"},
              "hovertemplate": f"%{{y:.1%}} of {literal(name)} within %{{x:.4s}}s<extra></extra>"}
-            for (name, values, shares), colour in zip(steps, figures.CURVE_COLOURS)]
+            for (name, values, shares), colour in zip(steps, colours)]
     return {"data": data, "layout": {
         **layout(heading),
         "xaxis": across,
@@ -373,7 +373,7 @@ def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:
     look.update({
         "barmode": "stack", "bargap": max(0.25, 1 - 0.17 * len(bars)),  # few bars are no wider
         "xaxis": {**AXIS, "title": title(x_title), "showgrid": False,
-                  "type": "multicategory" if grouped else "category", "tickangle": 0},
+                  "type": "multicategory" if grouped else "category", "dtick": 1},
         "yaxis": {**AXIS, **as_shares()}})
     in_seconds = {**SECONDS, "title": title("mean latency"), "range": [0, 1.08 * top]}
     return with_key({"data": data, "layout": look, "seconds": {"y": seconds, "axis": in_seconds}},

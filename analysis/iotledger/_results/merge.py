@@ -40,7 +40,7 @@ MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single 
 POINT = "point"  # the first column of a merged table
 UNFINISHED = folders.UNFINISHED
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
-DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", ADVICE, *AS_PARQUET.values(),
+DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", "answer.png", ADVICE, *AS_PARQUET.values(),
            "computation-costs.csv", "computation-costs.tex", "communication-costs.csv", "communication-costs.tex")
 
 

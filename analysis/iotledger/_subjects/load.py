@@ -122,6 +122,7 @@ class Load(Subject):
         drawn = sorted(busiest_first[: len(figures.CURVE_COLOURS)])
         point_labels = tables.marked_labels(pd.DataFrame({"point": drawn}))
         labels = {point: point_labels[point] or "run 1" for point in drawn}
+        colours = figures.colours_of_points(tables.values, tables.keys, drawn)
         if len(found) == 1:
             which = ""
         elif len(drawn) == len(found):
@@ -137,8 +138,8 @@ class Load(Subject):
             "work waits for it. "
             f"The table covers all repetitions, and the plots show the first repetition{which}. "
             f"{tables.tell_clock()}".strip(),
-            dict(_over_time(tables, labels)),
-            list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
+            dict(_over_time(tables, labels, colours)),
+            [(labels[point], colours[point]) for point in drawn] if len(drawn) > 1 else [],
             tables=[Table(head, cells, len(head))],
         )
 
@@ -392,7 +393,9 @@ def _tell_queue(found: Sequence[Use]) -> str:
     return f"{name}: {human(longest.wait, 's')}"
 
 
-def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Figure]]:
+def _over_time(
+    tables: Tables, labels: dict[int, str], colours: dict[int, str]
+) -> Iterator[tuple[str, Figure]]:
     first = tables.load[tables.load["run"] == tables.load.groupby("point")["run"].transform("min")]
     first = first.assign(
         begin=tables.of_load(first, "begin_s"), end=tables.of_load(first, "time_s")
@@ -406,8 +409,8 @@ def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Fi
     ):
         rows = first[first["kind"].isin(kinds) & (first[column] > 0)]
         curves = []
-        for (point, label), colour in zip(labels.items(), figures.CURVE_COLOURS):
-            run = first[first["point"] == point]
+        for point, label in labels.items():
+            run, colour = first[first["point"] == point], colours[point]
             curves.append(_curve(rows[rows["point"] == point], run, column, node, label, colour))
         if len(rows):
             faults = events.faults(tables) if len(labels) == 1 else ()

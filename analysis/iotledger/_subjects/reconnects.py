@@ -231,7 +231,9 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         return
     labels = tables.marked_labels(summary)
     served = {labels[point]: rows["wait"] for point, _, rows in _of_points(tables)}
-    colours = figures.colours_of(served) if len(served) <= MAX_CURVES else {}
+    points = [point for point, label in labels.items() if label in served]
+    by_point = figures.colours_of_points(tables.values, tables.keys, points)
+    colours = {labels[point]: by_point[point] for point in points if len(served) <= MAX_CURVES}
     curves = [_curve(label, served[label], colour) for label, colour in colours.items()]
     figure = report_figures.over_time(
         curves,

@@ -90,6 +90,9 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     if frame.x_key is not None and _roles_in(summary):
         labels = [curve.label for curve in _usage_curves(summary, frame, "cpu")]
         colours, dashes = figures.colours_of(labels), None
+        for design, colour in figures.colours_in(summary, frame).items() if frame.curve_keys else ():
+            of_design = [label for label in labels if label.partition(", ")[2] == design]
+            colours.update(zip(of_design, figures.shades_of(colour, len(of_design))))
         note = ", with the 95 % confidence interval" * has_intervals(summary)
         legend = list(colours.items())
         if len(labels) > len(figures.CURVE_COLOURS):

@@ -332,7 +332,8 @@ def _distribution(activity: Transactions, tables: Tables, found: dict[str, pd.Se
     """Of one point, a curve for each round; of several, a plot for each round."""
     if is_swept:
         points = list(tables.marked_labels(tables.transactions).items())[:len(figures.CURVE_COLOURS)]
-        legend = list(zip((text for _, text in points), figures.CURVE_COLOURS))
+        colours = figures.colours_of_points(tables.values, tables.keys, [point for point, _ in points])
+        legend = [(text, colours[point]) for point, text in points]
         plots = {}
         for number, (label, values) in enumerate(found.items(), 1):
             point_of = tables.transactions["point"][values.index]
@@ -340,7 +341,7 @@ def _distribution(activity: Transactions, tables: Tables, found: dict[str, pd.Se
                      for point, text in points]
             withheld = [text for point, text in points if tables.marks.at(point, f"{label}.latency", "s").is_withheld]
             plots[f"distribution-{number}"] = report_figures.distributions(
-                steps, figures.title_of(label), NOUN, withheld)
+                steps, figures.title_of(label), NOUN, withheld, [colour for _, colour in legend])
     else:
         figure, legend = activity.draw_distribution(tables, found)
         plots = {"distribution": figure}

@@ -35,7 +35,7 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
 
     @param summary with short labels
     """
-    required = _required(answer, tables)
+    required = find_required(answer, tables)
     plotted = {figure.label for entry, _ in required for figure in entry}
     entries: dict[str, list[Figure]] = {}
     for figure in answer.figures:
@@ -50,10 +50,11 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
         rest = _of_one_point(list(entries.values()), tables, plotted, frame.marks)
     else:
         first = [
-            _of_entry(answer, entry, tables, frame, _bounds(clauses)) for entry, clauses in required
+            _of_entry(answer, entry, tables, summary, frame, to_bounds(clauses))
+            for entry, clauses in required
         ]
         rest = (
-            _of_entry(answer, entry, tables, frame)
+            _of_entry(answer, entry, tables, summary, frame)
             for entry in entries.values()
             if entry[0].label not in plotted
         )
@@ -65,7 +66,7 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
     return list(islice(found, MOST_PANELS))
 
 
-def _required(answer: Answer, tables: Tables) -> list[tuple[list[Figure], list[Clause]]]:
+def find_required(answer: Answer, tables: Tables) -> list[tuple[list[Figure], list[Clause]]]:
     """Return the figures of each required quantity with its clauses, those that fail first.
 
     Of several flows, the one that decides the verdict is the first.
@@ -83,7 +84,8 @@ def _required(answer: Answer, tables: Tables) -> list[tuple[list[Figure], list[C
     return found
 
 
-def _bounds(clauses: Sequence[Clause]) -> list[Bound]:
+def to_bounds(clauses: Sequence[Clause]) -> list[Bound]:
+    """Return the lines that a plot has for some clauses."""
     return [
         Bound(clause.bound, f"{clause.text} {clause.sign} {clause.write(clause.bound)}")
         for clause in clauses
@@ -123,11 +125,11 @@ def _against_bounds(
             if is_alike and figure.quantity and figure.values and not figure.names:
                 named.setdefault(figure.label, figure)
     point = min(main.values)
-    bars = _compare(named, point, marks)
+    bars = compare(named, point, marks)
     if len(named) == 1:
         name = "limit" if clauses[0].is_upper else "required"
         bars = bars._replace(values={**bars.values, name: clauses[0].bound})
-    return panels.bars(main.measure, [bars], main.unit, main.is_share, bounds=_bounds(clauses))
+    return panels.bars(main.measure, [bars], main.unit, main.is_share, bounds=to_bounds(clauses))
 
 
 def _errors(figure: Figure, point: int) -> tuple[float, float]:
@@ -143,14 +145,15 @@ def _of_entry(
     answer: Answer,
     entry: Sequence[Figure],
     tables: Tables,
+    summary: pd.DataFrame,
     frame: Frame,
     bounds: Sequence[Bound] = (),
 ) -> Section:
     """Return the plot of an entry over a sweep. That of the main figure has the best point."""
     if not answer.main or entry[0].label != answer.main.label:
-        return _of_sweep(entry, tables, frame, bounds)
+        return _of_sweep(entry, tables, summary, frame, bounds)
     frame = replace(frame, marks=plot_marks.with_choice(frame.marks, answer))
-    panel = _of_sweep(entry, tables, frame, bounds)
+    panel = _of_sweep(entry, tables, summary, frame, bounds)
     return replace(panel, note=_add(panel.note, plot_marks.explain_choice(answer)))
 
 
@@ -159,24 +162,19 @@ def _add(note: str, sentence: str) -> str:
     return "\N{EM SPACE}".join(filter(None, [note, sentence]))
 
 
-def _of_sweep(
-    entry: Sequence[Figure], tables: Tables, frame: Frame, bounds: Sequence[Bound]
-) -> Section:
-    main = entry[0]
-    if any(main.parts.values()):
-        return _of_parts(
-            main, tables.labels(pd.DataFrame({"point": list(main.parts)})), frame.marks
-        )
+def to_series(
+    shown: Sequence[Figure], tables: Tables, summary: pd.DataFrame, frame: Frame
+) -> list[Series]:
+    """Return a series for each figure and design. A design has the color that all plots give it."""
     swept = {point: dict(zip(tables.keys, values)) for point, values in tables.values.items()}
     curves = {
         point: figures.label_of(frame, [values[key] for key in frame.curve_keys])
         for point, values in swept.items()
     }
-    shown = [main] if frame.curve_keys else [figure for figure in entry if figure.unit == main.unit]
     series = []
     for figure in shown:
         values = {**figure.values, **dict.fromkeys(figure.unended, math.inf)}
-        for curve in dict.fromkeys(curves.values()):
+        for curve, colour in figures.colours_in(summary, frame).items():
             texts = {
                 point: swept[point][frame.x_key or ""] for point in swept if curves[point] == curve
             }
@@ -191,9 +189,27 @@ def _of_sweep(
                         curve or (figure.subject if len(shown) > 1 else ""),
                         {text: values[point] for point, text in texts.items()},
                         {text: _errors(figure, point) for point, text in texts.items()},
-                        marks=marks,
+                        colour if curve else "",
+                        marks,
                     )
                 )
+    return series
+
+
+def _of_sweep(
+    entry: Sequence[Figure],
+    tables: Tables,
+    summary: pd.DataFrame,
+    frame: Frame,
+    bounds: Sequence[Bound],
+) -> Section:
+    main = entry[0]
+    if any(main.parts.values()):
+        labels = tables.labels(pd.DataFrame({"point": list(main.parts)}))
+        colours = figures.colours_of_points(tables.values, tables.keys, list(labels))
+        return _of_parts(main, labels, frame.marks, colours)
+    shown = [main] if frame.curve_keys else [figure for figure in entry if figure.unit == main.unit]
+    series = to_series(shown, tables, summary, frame)
     heading = main.measure if len(shown) > 1 else main.label
     # A line has no place for an infinite value, so bars are drawn if there is room for them.
     has_room = sum(len(curve.values) for curve in series) <= panels.MOST_BARS
@@ -208,7 +224,9 @@ def _of_sweep(
     return panels.bars(heading, series, main.unit, main.is_share, False, frame.title, bounds)
 
 
-def _of_parts(figure: Figure, labels: dict[int, str], marks: Marks) -> Section:
+def _of_parts(
+    figure: Figure, labels: dict[int, str], marks: Marks, colours: Mapping[int, str] = {}
+) -> Section:
     """Stages, causes or attacks. The first two add up, and are stacked for several points."""
     is_sum, is_time = figure.statistic != "count", figure.unit == "s"
     heading = (
@@ -227,7 +245,7 @@ def _of_parts(figure: Figure, labels: dict[int, str], marks: Marks) -> Section:
         return panels.bars(heading, [bars], figure.unit, not is_time)
     if not is_sum:
         series = [
-            Series(marked[point].label(label), figure.parts[point])
+            Series(marked[point].label(label), figure.parts[point], colour=colours[point])
             for point, label in labels.items()
         ]
         return panels.bars(heading, series, figure.unit, not is_time)
@@ -310,10 +328,10 @@ def _of_one_point(
 def _beside(heading: str, named: Mapping[str, Figure], point: int, marks: Marks) -> Section:
     """A bar for each of some figures of one unit."""
     first = next(iter(named.values()))
-    return panels.bars(heading, [_compare(named, point, marks)], first.unit, first.is_share)
+    return panels.bars(heading, [compare(named, point, marks)], first.unit, first.is_share)
 
 
-def _compare(named: Mapping[str, Figure], point: int, marks: Marks) -> Series:
+def compare(named: Mapping[str, Figure], point: int, marks: Marks) -> Series:
     """Return some figures of the only point as a series."""
     return Series(
         "",

@@ -45,8 +45,12 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
     for subject in tables.subjects:
         subject.export(tables, out)
     from .._figures import plots
+    from . import answer_picture
 
-    marks = plot_marks.from_judgments(answers.of(tables, numbers, yaml_value(scenario_yaml) or {}).judgments, tables)
+    scenario = yaml_value(scenario_yaml) or {}
+    answered = answers.of(tables, numbers, scenario)
+    answer_picture.write(answered, Heading.of(scenario), tables, tables.labelled(numbers), out)
+    marks = plot_marks.from_judgments(answered.judgments, tables)
     plots.draw(tables.labelled(numbers), tables.keys,
                {name: values for activity in tables.activities for name, values in activity.latencies(tables).items()},
                " and ".join(activity.nouns for activity in tables.activities if activity.succeeded), out, marks,
@@ -57,7 +61,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
 
 def load_libraries() -> None:
     """Loads in advance what `build` would load after it has given the answer."""
-    from .._figures import plots  # noqa: F401
+    from . import answer_picture  # noqa: F401
 
     report_page.template()
 
@@ -120,7 +124,7 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
     if answer.is_sweep:  # the sentences say which points pass
         return None if answer.failed else Verdict(answer.verdict.capitalize(), is_good), answer.sentences
     opening = OPENINGS[next(iter(answer.judgments.values())).verdict]
-    return Verdict(opening, is_good), [answer.sentences[0][len(opening) + 1:], *answer.sentences[1:]]
+    return Verdict(opening, is_good), [answer.sentences[0].removeprefix(f"{opening} "), *answer.sentences[1:]]
 
 
 def _show_answer(answer: answers.Answer) -> Iterator[Section]:
