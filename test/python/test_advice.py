@@ -260,7 +260,7 @@ def test_a_sweep_shows_the_stage_in_which_its_slowest_point_waits():
 
     answer = il.sweep(scenario, {"fabric.OrdererType": ["etcdraft", "BFT"]}).answer
 
-    assert "bottleneck: with OrdererType etcdraft, " in str(answer)
+    assert answer.bottleneck.startswith("with OrdererType etcdraft, ")
     assert "of the latency is in the stage 'wait for the block cut'" in answer.bottleneck
 
 

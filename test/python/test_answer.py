@@ -133,7 +133,7 @@ def test_where_nothing_succeeded_the_answer_says_so():
         {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
     )
 
-    assert found.sentences[0].startswith("Nothing succeeded at any point")
+    assert found.sentences[1].startswith("Nothing succeeded at any point")
     assert found.passed == {1: False, 2: False}
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
 
@@ -363,7 +363,7 @@ def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
     )
 
     assert [checks[0].judged for checks in found.checks.values()] == [0.5, math.inf]
-    assert found.sentences[1].startswith("The mean latency of delivered messages is 500 ms")
+    assert found.sentences[2].startswith("The mean latency of delivered messages is 500 ms")
     assert "the overall latency is infinite" in " ".join(str(found).split())
 
 

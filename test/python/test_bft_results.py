@@ -173,7 +173,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     ).answer
     assert list(answer.figures[0].values) == [1]
     assert [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
-    assert "1 of 3 points meets" in answer.sentences[-1] and "passes with the freeze" in str(answer)
+    assert "1 of 3 points meets" in answer.sentences[0] and "passes with the freeze" in str(answer)
     assert answer.passed == {1: True, 2: False, 3: False}
     assert [point["figures"][0]["name"] for point in answer.to_dict()["points"]] == [
         None,
@@ -184,7 +184,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     answer = il.sweep(
         {**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1
     ).answer
-    assert answer.sentences[0].startswith("Nothing succeeded at any point")
+    assert answer.sentences[1].startswith("Nothing succeeded at any point")
     assert [row[1] for row in answer.table.rows] == ["never ended"] * 2
 
     answer = il.run({**scenario, "faults": [crash]}, out=tmp_path / "one").answer

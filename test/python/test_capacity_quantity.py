@@ -492,7 +492,8 @@ def test_a_capacity_that_two_entries_name_is_shown_once(searched):
 def test_the_bottleneck_beside_a_capacity_names_its_load(run, searched, answer):
     searched(lambda request: exact(7.0))
 
-    printed, _, _ = run(SENSORS, "--set", f"answer=[{answer}]")
+    busy = ("--set", "authentication.interval=1s")  # 40 per second
+    printed, _, _ = run(SERVER, *busy, "--set", f"answer=[{answer}]")
 
     line = flat(printed).partition("bottleneck: ")[2]
     assert "busiest resource" in line

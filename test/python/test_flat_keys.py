@@ -118,10 +118,11 @@ def test_a_key_that_matters_at_one_value_of_another_is_not_named():
     ],
 )
 @pytest.mark.parametrize("delays", [["5ms"], ["5ms", "5.01ms"]])
-def test_conditions_choices_and_precision_keep_the_first_sentence(keys, delays):
+def test_conditions_choices_and_precision_keep_the_sentence(keys, delays):
     answer = il.sweep({**TELEMETRY, **keys}, {QOS: [0, 2], DELAY: delays}).answer
 
-    assert answer.flat_keys == [QOS] and "changed nothing" in answer.sentences[0]
+    after_verdict = answer.sentences[1 if "require" in keys else 0]
+    assert answer.flat_keys == [QOS] and "changed nothing" in after_verdict
     assert delays[1:] or "at every point" not in " ".join(answer.sentences)
 
 

@@ -51,7 +51,7 @@ def fixture_study(tmp_path_factory):
     """The folder of a result, and what the command has printed."""
     folder = tmp_path_factory.mktemp("schemes")
     (folder / "study.yaml").write_text(PUBLISHED, encoding="utf-8")
-    printed, said, code = call("run", "study.yaml", "--out", "out", cwd=folder)
+    printed, said, code = call("run", "study.yaml", "--out", "out", "--all", cwd=folder)
     assert code == 0 and "warning" not in said, said
     return folder / "out", printed
 

@@ -184,22 +184,34 @@ class Printer:
         self.has_failed = False  # whether a point does not meet the scenario's requirement
 
     def __call__(self, tables: Any, summary: Any, scenario: Any) -> None:
-        from .._wording import answer
+        self.print_answer(tables, summary, scenario)
+        self.print_rest(tables, summary, scenario)
+
+    def print_answer(self, tables: Any, summary: Any, scenario: Any) -> None:
+        """Prints all of the answer that does not wait for the advice."""
+        from .._wording import answer, answer_record
 
         self.answer = answer.of(tables, summary, scenario)
         self.has_failed = not all(self.answer.passed.values())
+        self.text = "".join(f"{line}\n" for line in answer_record.format_findings(self.answer))
+        print_early(self.text)
+
+    def print_rest(self, tables: Any, summary: Any, scenario: Any) -> None:
+        """Prints the bottleneck, with any advice that was stored since, and the further tables."""
+        from .._wording import answer
+
+        self.answer = answer.add_advice(tables)
         with contextlib.redirect_stdout(Capture()) as captured:
             self._print(tables, summary)
-        self.text = captured.getvalue()
-        print_early(self.text)
+        self.text += captured.getvalue()
+        print_early(captured.getvalue())
 
     def _print(self, tables: Any, summary: Any) -> None:
         from .._subjects import chaincode_times
-        from .._wording import report
+        from .._wording import answer_record, report
 
-        print(self.answer)
-        for subject in tables.subjects:
-            subject.print_with_answer(tables)
+        for line in answer_record.format_bottleneck(self.answer):
+            print(line)
         if self._prints_all:
             print()
             report.print_summary(tables)

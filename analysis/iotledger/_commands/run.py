@@ -201,8 +201,9 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     )
 
     def answer(*merged: Any) -> None:
+        printer.print_answer(*merged)
         adviser(*merged)
-        printer(*merged)
+        printer.print_rest(*merged)
 
     try:
         shown = partial(

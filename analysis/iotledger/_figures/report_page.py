@@ -43,6 +43,7 @@ class Table:
     text_columns: int = 0
     heading: str = ""
     is_folded: bool = False  # away, below its heading
+    figures: Sequence[Sequence[str]] = ()  # in an answer: the labels of the figures in each column
 
     def _repr_html_(self) -> str:
         return notebook.output(notebook.heading(self.heading), notebook.table(self.head, self.rows, self.text_columns))

@@ -113,7 +113,8 @@ class Authentications(Activity):
             yield from _describe_resumed(tables.rows(self))
         yield from authentication_usage.describe_added_energy(tables, quantities)
 
-    def print_with_answer(self, tables: Tables) -> None:
+    def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
+        super().print_summary(tables, summary)
         for table in _make_cost_tables(tables):
             print_costs(table)
 

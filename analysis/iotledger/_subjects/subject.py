@@ -243,9 +243,6 @@ class Subject:
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints its tables in the terminal."""
 
-    def print_with_answer(self, tables: Tables) -> None:
-        """Prints the tables that follow the answer in any case."""
-
     def export(self, tables: Tables, folder: Path) -> None:
         """Writes its further files into a result. `merge.DERIVED` has to list them."""
 

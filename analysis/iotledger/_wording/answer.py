@@ -8,6 +8,9 @@ requirement.
 from __future__ import annotations
 
 import weakref
+from collections import Counter
+from dataclasses import replace
+from itertools import chain
 from typing import Any, Mapping, Sequence
 
 import pandas as pd
@@ -19,6 +22,7 @@ from .._base.text import listed
 from .._evaluation import conditions, evaluator
 from .._evaluation.answer_figures import Figure, Reader
 from .._evaluation.conditions import check
+from .._judging import advice as advice_file
 from .._judging import flat_keys, ranking, selection
 from .._judging.judgment import Judgment, Verdict, judge
 from .._judging.ranking import Chosen
@@ -39,7 +43,7 @@ from . import (
     verdict,
 )
 from .answer_record import Answer
-from .answer_sentences import Places, as_sentence
+from .answer_sentences import MOST_NAMED, Places, as_sentence
 from .regions import Regions
 
 __all__ = ["Answer", "Figure", "check", "of"]
@@ -57,6 +61,24 @@ def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> An
     if tables not in _made or _made[tables][0] != asked:
         _made[tables] = asked, _make(tables, scenario)
     return _made[tables][1]
+
+
+def add_advice(tables: Tables) -> Answer:
+    """Return the answer that `of` has made, with the advice that was stored since.
+
+    From then on, `of` returns this one.
+    """
+    heading, answer = _made[tables]
+    if advice_file.load(tables.folder) != answer.advice:
+        answer = _with_bottleneck(answer, tables, heading)
+        _made[tables] = heading, answer
+    return answer
+
+
+def _with_bottleneck(answer: Answer, tables: Tables, heading: Heading) -> Answer:
+    line = bottleneck.describe(tables, heading, answer.judgments, Places(tables))
+    text = f"{bottleneck.AS_WRITTEN}, {line.text}" if answer.full and line.text else line.text
+    return replace(answer, bottleneck=text, is_near_limit=line.is_near_limit, advice=line.advice)
 
 
 def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
@@ -93,7 +115,10 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     if main and main.unit == "s":  # its range leaves out the overloaded points
         main = selection.most_affected(competing, marked)
     winners: list[int] = []
-    told: set[str] = set()
+    told: list[Figure] = []
+    stated: set[str] = set()
+    stated_clauses: list[int] = []
+    further_figure = ""
     flat = flat_keys.find(tables, figures, judgments)
     if places.axes:
         chosen = None
@@ -114,15 +139,19 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         condition = "" if tables.unfinished else condition
         shown = _lead_entries(main, entries)
         effective = Regions(tables, places, flat)
-        sentences = _write_sweep(chosen, losses, shown, condition, judgments, effective, tables)
-        if flat:  # only the reason why nothing succeeded comes before it
-            place = len(failures.find(tables)) == len(tables.points)
-            sentences.insert(int(place), sweep_sentences.describe_flat(flat))
+        sentences, further_figure = _write_sweep(
+            chosen, losses, shown, condition, judgments, effective, tables
+        )
+        if flat:  # only the verdict and the reason why nothing succeeded come before it
+            place = bool(condition) + (len(failures.find(tables)) == len(tables.points))
+            sentences.insert(place, sweep_sentences.describe_flat(flat))
         warnings += sweep_sentences.explain_failure(judgments, main, places, tables)
         warnings += sweep_sentences.write_notes(judgments, tables)
         entries += selection.read_required(reader, clauses, figures)
     else:
-        sentences, told = _write(losses, entries, judgments[min(judgments)], tables)
+        judgment = judgments[min(judgments)]
+        sentences, told = _write(losses, entries, judgment, tables)
+        stated, stated_clauses = _find_stated(told, judgment, tables)
     warnings += [
         *(
             f"answer: this result has no '{text}'{_explain_missing(text, tables)}"
@@ -167,21 +196,20 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         for point, judgment in judgments.items()
         if judgment.verdict
     }
-    limit = bottleneck.describe(tables, heading, judgments, places)
     sentences = sentences or ["No latency, loss or utilization was measured."]
-    table = answer_table.of_figures(entries, tables, told)
+    table = answer_table.of_figures(entries, tables, {figure.label for figure in told})
     if places.axes:
         table = answer_table.with_marks(table, answer_table.find_marks(judgments, winners))
     failure_lines = answer_failures.write(tables, places)
     capacities = [reader.read(clause.term) for clause in clauses if clause.quantity == CAPACITY]
     required = selection.without([figure for entry in capacities for figure in entry], figures)
     full = capacity_sentences.describe_full([*figures, *required], tables, regions)
-    return Answer(
+    answer = Answer(
         question,
         figures,
         verdict.qualify(sentences, heading.not_simulated),
         table,
-        f"{bottleneck.AS_WRITTEN}, {limit.text}" if full and limit.text else limit.text,
+        "",
         [line for line, _ in failure_lines],
         requirement,
         passed,
@@ -197,7 +225,6 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         [failure[0] for failure in reader.failures if len(tables.points) == 1],
         trust_focus.of_answer(tables, figures, checks),
         bool(heading.question),
-        is_near_limit=limit.is_near_limit,
         violations=violations,
         precision=heading.precision if tables.is_staged else 0.0,
         runs={point: len(runs) for point, runs in tables.runs.items()},
@@ -209,10 +236,13 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         choice=heading.choice,
         chosen=winners,
         brief_failures=[brief for _, brief in failure_lines],
-        advice=limit.advice,
         flat_keys=[axis.key for axis in flat],
         full=full,
+        stated=stated,
+        stated_clauses=stated_clauses,
+        further_figure=further_figure,
     )
+    return _with_bottleneck(answer, tables, heading)
 
 
 def _lead_entries(main: Figure | None, entries: Sequence[list[Figure]]) -> list[Figure]:
@@ -235,15 +265,19 @@ def _write_sweep(
     judgments: Mapping[int, Judgment],
     regions: Regions,
     tables: Tables,
-) -> list[str]:
-    """Return the sentences of a sweep. @param figures the main one first"""
+) -> tuple[list[str], str]:
+    """Return the sentences of a sweep, and its `further_figure`.
+
+    @param figures the main one first
+    """
+    further = ""
     broken = failures.find(tables)
     if len(broken) == len(tables.points):
         point = min(broken)
         place = regions.places.one(point)
         clauses = [f"nothing succeeded at any point; with {place}: {broken[point]}"]
         if condition:
-            clauses.append(sweep_sentences.describe_verdicts(condition, judgments, regions))
+            clauses.insert(0, sweep_sentences.describe_verdicts(condition, judgments, regions))
         elif figures:
             clauses.append(sweep_sentences.describe_range(figures[0], [], regions))
     else:
@@ -251,27 +285,32 @@ def _write_sweep(
         if loss and figures and loss.label == figures[0].label:
             loss = None
         choice = choice_sentences.write(chosen, regions) if chosen else ""
-        clauses = sweep_sentences.write(choice, loss, figures, condition, judgments, regions)
-    return [as_sentence(clause) for clause in clauses]
+        clauses, further = sweep_sentences.write(
+            choice, loss, figures, condition, judgments, regions
+        )
+    return [as_sentence(clause) for clause in clauses], further
 
 
 def _write(
     losses: list[Figure], entries: Sequence[list[Figure]], judgment: Judgment, tables: Tables
-) -> tuple[list[str], set[str]]:
-    """Return the sentences of a single point, and the labels of the figures that they have.
+) -> tuple[list[str], list[Figure]]:
+    """Return the sentences of a single point, and the figures that they are about.
 
     The verdict comes first, then overload and failures, and then the first entries.
     """
     point = min(tables.runs)
     said = []
-    told: set[str] = set()
+    told: list[Figure] = []
     if judgment.verdict and not tables.unfinished:
         said.append(verdict.write(judgment, tables, point))
         is_one_value = len(tables.runs[point]) == 1 or tables.is_staged
         if is_one_value and not judgment.violation:
-            told = {check.label for check in verdict.told_checks(judgment.checks) if check.is_told}
-            losses = [] if {figure.label for figure in losses} <= told else losses
-            entries = [entry for entry in entries if {figure.label for figure in entry} - told]
+            labels = {
+                check.label for check in verdict.told_checks(judgment.checks) if check.is_told
+            }
+            told = [figure for figure in chain(losses, *entries) if figure.label in labels]
+            losses = losses if selection.without(losses, told) else []
+            entries = [entry for entry in entries if selection.without(entry, told)]
     if judgment.overload and not (said and any(check.overload for check in judgment.checks)):
         said.append(f"It is overloaded: {overload_sentences.describe(judgment.overload)}.")
     if broken := failures.find(tables):
@@ -286,8 +325,38 @@ def _write(
             ]
         stated = list(answer_sentences.write([losses] if losses else [], point).items())
         stated += answer_sentences.write(list(map(selection.end_to_end, entries)), point).items()
-    told |= {figure.label for _, figures in stated for figure in figures}
+    told += selection.without([figure for _, figures in stated for figure in figures], told)
     return said + [sentence for sentence, _ in stated], told
+
+
+def _find_stated(
+    told: Sequence[Figure], judgment: Judgment, tables: Tables
+) -> tuple[set[str], list[int]]:
+    """Return the labels of the figures and the places of the clauses that no table need repeat.
+
+    With several runs, the table of the figures adds their intervals. With `precision`, so does that
+    of the clauses.
+
+    @param told the figures that the sentences of the only point are about
+    """
+    if tables.is_staged:
+        return set(), []
+    labels = set()
+    if len(tables.runs[min(tables.runs)]) == 1:
+        counts = Counter(figure.entry for figure in told)  # of more, a sentence has only the range
+        labels = {figure.label for figure in told if counts[figure.entry] <= MOST_NAMED}
+    if tables.unfinished or judgment.violation:
+        return labels, []
+    in_verdict = [check.clause for check in verdict.told_checks(judgment.checks)]
+    places = [
+        place
+        for place, check in enumerate(judgment.checks)
+        if check.clause in in_verdict
+        or (check.label in labels and check.passed and not check.caveat)
+    ]
+    if labels:
+        labels |= {check.label for check in judgment.checks if check.is_told}
+    return labels, places
 
 
 def _ask(entries: Sequence[Sequence[Figure]], tables: Tables) -> str:

@@ -12,23 +12,39 @@ from .._base.text import WIDTH
 from .._evaluation.answer_figures import Figure
 from .._figures.report_page import Table
 from .._judging.judgment import Verdict
-from .answer_table import OVERLOADED, SATURATED
+from .answer_table import OVERLOADED, SATURATED, has_figure
 from .terminal import draw, wrap
 
 OF_LOAD = (OVERLOADED, SATURATED)  # the marks that are only about the load as written
+
+
+def order_columns(
+    table: Table, main: Figure, has_marks: bool, capacities: Collection[str]
+) -> list[int]:
+    """Return the places of a table's figures, the main one first.
+
+    @param capacities the labels of those that come next to a main figure that is none
+    """
+    return sorted(
+        range(table.text_columns, len(table.head) - has_marks),
+        key=lambda column: (
+            not has_figure(table, column, [main.label]),
+            not main.is_capacity and not has_figure(table, column, capacities),
+        ),
+    )
 
 
 def draw_grid(
     table: Table,
     main: Figure,
     marks: Sequence[Sequence[str]],
-    count: int,
+    columns: Sequence[int],
     capacities: Collection[str] = (),
 ) -> list[str]:
     """Return the lines of the main figure with its marks, and below it those of other figures.
 
-    @param table with a row for each point @param count of figures
-    @param capacities the labels of those that come next to a main figure that is none
+    @param table with a row for each point @param columns the places of the figures to show
+    @param capacities the labels of the figures that are capacities
     @return nothing if only one key is swept, or if no key's columns fit
     """
     keys = range(table.text_columns)
@@ -38,17 +54,7 @@ def draw_grid(
     if len({tuple(row[: len(keys)]) for row in table.rows}) < len(table.rows):
         return []  # long values were shortened to the same text
 
-    def is_among(column: int, labels: Collection[str]) -> bool:
-        return any(f"{table.head[column]} [".startswith(f"{label} [") for label in labels)
-
-    columns = sorted(
-        range(len(keys), len(table.head) - any(marks)),
-        key=lambda column: (
-            not is_among(column, [main.label]),
-            not main.is_capacity and not is_among(column, capacities),
-        ),
-    )[:count]
-    written = [column for column in columns if not is_among(column, capacities)]
+    written = [column for column in columns if not has_figure(table, column, capacities)]
     for across in sorted(keys, key=lambda key: (-len(values[key]), -key)):
         others = [key for key in keys if key != across]
         cells: dict[tuple[int, tuple[str, ...]], dict[str, str]] = {}

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass, field, replace
-from typing import Any, Mapping, Sequence
+from typing import Any, Collection, Mapping, Sequence
 
 from .._base import notebook
 from .._base.text import INDENT, WIDTH, listed, noun, shortened
@@ -23,11 +23,20 @@ from .._judging.advice import Advice
 from .._judging.judgment import Judgment, Verdict, having
 from .._trust.trust import Trust
 from . import answer_grid
-from .answer_table import BEST, find_marks, notes_on, shows_intervals
+from .answer_table import (
+    BEST,
+    RUNS,
+    find_marks,
+    has_figure,
+    notes_on,
+    select_columns,
+    shows_intervals,
+)
 from .terminal import RULE, draw, table_lines, trust_lines, wrap
 from .verdict import tell_not_simulated
 
-LINES = 22  # without the three of results, report and time
+LINES = 19  # without three for the bottleneck, and the three of results, report and time
+MOST_LINES_WITH_VERDICTS = 41  # of a sweep, so that it shows the verdict of each point
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
 MOST_FAILING = 15  # rows of flows with failures that it keeps likewise
 MOST_WITH_CAPACITY = 48  # points whose grid has the capacity, however much else there is to say
@@ -88,7 +97,9 @@ class Answer:
     is_asked: bool = field(default=True, repr=False)
     """Whether the scenario states the question. Otherwise, the terminal omits it."""
     is_near_limit: bool = field(default=True, repr=False)
-    """Whether there is advice or a notable fact. Otherwise, the terminal omits `bottleneck`."""
+    """Whether there is advice, a resource that is at least half busy, or a receive buffer that
+    overflowed. Otherwise, the terminal omits `bottleneck`.
+    """
     violations: Mapping[int, str] = field(default_factory=dict, repr=False)
     """What the scenario's `check` objects to at each point; an empty text where it passes."""
     precision: float = field(default=0.0, repr=False)
@@ -117,6 +128,14 @@ class Answer:
     """The swept keys that changed no recorded outcome, at any value of the other keys."""
     full: Sequence[str] = field(default=(), repr=False)
     """A line for each capacity: the resource or queue that was full at it, or that none was."""
+    stated: Collection[str] = field(default=(), repr=False)
+    """The labels of the figures that the terminal has elsewhere, and so leaves out of `table`."""
+    stated_clauses: Collection[int] = field(default=(), repr=False)
+    """The places of the clauses that it leaves out of `verdicts`, as the sentences have them."""
+    further_figure: str = field(default="", repr=False)
+    """The label of a figure other than the main one, if a sweep's last sentence only gives its
+    range. The terminal omits that sentence if its table has all values of the figure.
+    """
 
     @property
     def best(self) -> list[int]:
@@ -217,7 +236,7 @@ class Answer:
         printer.text(str(self))
 
     def __str__(self) -> str:
-        return "\n".join(_lines(self))
+        return "\n".join([*format_findings(self), *format_bottleneck(self)])
 
 
 def _overload_fields(judgment: Judgment | None) -> dict[str, Any] | None:
@@ -277,33 +296,50 @@ def _check_fields(check: gate.Check) -> dict[str, Any]:
     }
 
 
-def _lines(answer: Answer) -> list[str]:
-    """Question, answer, table, failures, bottleneck, trust and warnings; then the requirement, if
-    there is one.
-    """
+@dataclass(frozen=True)
+class _Text:
+    """Lines for the terminal."""
+
+    lines: Sequence[str] = ()
+    figures: Collection[str] = ()  # the labels of those of which they have every value
+
+
+def format_bottleneck(answer: Answer) -> list[str]:
+    """Return the last lines of an answer, which are the only ones that depend on the advice."""
+    return wrap(answer.bottleneck, "bottleneck:") if answer.is_near_limit else []
+
+
+def format_findings(answer: Answer) -> list[str]:
+    """Return the lines of the question, sentences, table, failures, trust, notes and verdict."""
+    if answer.further_figure:
+        text = _lay_out(answer, answer.sentences[:-1])
+        if answer.further_figure in text.figures:
+            return list(text.lines)
+    return [*_lay_out(answer, answer.sentences).lines, *_requirement(answer)]
+
+
+def _lay_out(answer: Answer, sentences: Sequence[str]) -> _Text:
+    """Return some sentences, with as much of the table and of the failures as fits."""
     top = wrap(answer.question) if answer.is_asked else []
-    top += wrap(" ".join(answer.sentences))
-    lines = (
-        2 * LINES if answer.is_sweep and answer.passed else LINES
-    )  # to show each point's verdict
+    top += wrap(" ".join(sentences))
+    lines = MOST_LINES_WITH_VERDICTS if answer.is_sweep and answer.passed else LINES
     table = _table(answer)
-    if len(answer.figures) == 1 or len(top) + len(table) + len(_bottom(answer, 1)) + 2 > LINES:
+    if len(answer.figures) == 1 or len(top) + len(table.lines) + len(_bottom(answer, 1)) >= LINES:
         others = len(top) + len(_bottom(answer, 1, True))
         if grid := _grid(answer, lines - others):
-            table, lines = grid, max(lines, others + len(grid))
+            table, lines = grid, max(lines, others + len(grid.lines))
     for most in range(MOST_FAILURES, 0, -1):
         bottom = _bottom(answer, most)
-        if len(top) + len(table) + len(bottom) + 2 <= lines:
-            gap = [""] if table else []
-            return [*top, "", *table, *gap, *bottom, *_requirement(answer)]
+        if len(top) + len(table.lines) + len(bottom) < lines:
+            return replace(table, lines=[*top, "", *table.lines, *bottom])
     bottom = _bottom(answer, 1, is_clipped=True)
     room = lines - len(top) - len(bottom)
-    if len(table) > room:
-        table = [line for line in table if not line.startswith(RULE)]
-    if len(table) > room:
+    if len(table.lines) > room:
+        table = replace(table, lines=[line for line in table.lines if not line.startswith(RULE)])
+    if len(table.lines) > room:
         table = _table(answer, room)
-    gap = [""] if len(table) + 2 <= room else []
-    return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
+    gap = [""] if len(table.lines) < room else []
+    return replace(table, lines=[*top, *gap, *table.lines, *bottom])
 
 
 def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
@@ -322,8 +358,6 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
         )
     for place, line in enumerate(answer.full):
         said += wrap(line, " " if place else "capacity:")
-    if answer.bottleneck and answer.is_near_limit:
-        said += wrap(answer.bottleneck, "bottleneck:")
     said += trust_lines(answer.trust)
     return [*said, *(line for warning in answer.warnings for line in wrap(warning, "note:"))]
 
@@ -341,36 +375,54 @@ def _requirement(answer: Answer) -> list[str]:
         return wrap(verdict, "check:") if answer.violations else []
     if any(judgment.doubt for judgment in answer.judgments.values()):
         verdict += " (unreliable)"
-    notes = []
-    if answer.repetitions > 1 and not answer.precision:
-        notes.append(f"the worst of {answer.repetitions} runs")
-    notes += notes_on(answer.checks, answer.verdicts)
     asked = answer.requirement + (", and the check" if answer.violations else "")
-    table = table_lines(answer.verdicts)
-    return ["", *table, *_note(notes), *wrap(f"{verdict}: {asked}", "require:")]
+    return [*_clauses(answer, answer.verdicts), *wrap(f"{verdict}: {asked}", "require:")]
 
 
-def _table(answer: Answer, room: int | None = None) -> list[str]:
+def _clauses(answer: Answer, verdicts: Table) -> list[str]:
+    """The table of the clauses that the sentences leave out, with its legend."""
+    first = verdicts.text_columns
+    left = [
+        place for place in range(len(verdicts.head) - first) if place not in answer.stated_clauses
+    ]
+    if not left:
+        return []
+    table = select_columns(verdicts, [first + place for place in left])
+    checks = {point: [every[place] for place in left] for point, every in answer.checks.items()}
+    notes = notes_on(checks, table)
+    if answer.repetitions > 1 and not answer.precision:
+        notes.insert(0, f"the worst of {answer.repetitions} runs")
+    return ["", *table_lines(table), *_note(notes)]
+
+
+def _table(answer: Answer, room: int | None = None) -> _Text:
     """As many columns as fit, with a legend. A sweep's main and required figures are cut last.
 
     @param room lines at most; the rows that are shown then reach from the first to the last
     """
     marks = find_marks(answer.judgments, answer.chosen) if answer.is_sweep else {}
-    table, has_marks = answer.table, any(marks.values())
+    has_marks = any(marks.values())
     if not answer.figures and not has_marks:
-        return []
+        return _Text()
     kept = [check.label for checks in answer.checks.values() for check in checks if marks]
     if answer.main and marks:
         kept.append(answer.main.label)
         kept += [figure.label for figure in answer.figures if figure.is_capacity]
     if len(set(answer.runs.values())) > 1:  # otherwise the legend has them
-        kept.append("runs")
-    names = list(table.head[table.text_columns : len(table.head) - has_marks])
-    names.sort(key=lambda name: name.rsplit(" [", 1)[0] not in kept)
-    while names[1:] and max(map(len, table_lines(table))) > WIDTH:
-        place = table.head.index(names.pop(), table.text_columns)
-        head, *cells = ([*row[:place], *row[place + 1 :]] for row in (table.head, *table.rows))
-        table = replace(table, head=head, rows=cells)
+        kept.append(RUNS)
+    whole = answer.table
+    places = [
+        place for place in range(len(whole.head)) if not has_figure(whole, place, answer.stated)
+    ]
+    if len(places) == whole.text_columns:
+        return _Text()
+    columns = len(places)
+    optional = places[whole.text_columns : len(places) - has_marks]
+    optional.sort(key=lambda place: not has_figure(whole, place, kept))
+    table = select_columns(whole, places)
+    while optional[1:] and max(map(len, table_lines(table))) > WIDTH:
+        places.remove(optional.pop())
+        table = select_columns(whole, places)
     head, rows = draw(table, len(table.head))
     count = len(rows)
     if room is not None:
@@ -379,34 +431,39 @@ def _table(answer: Answer, room: int | None = None) -> list[str]:
     if failing := _failing_rows(answer, table)[:MOST_FAILING]:
         count = max(count, len(failing))
         wanted = [*failing, *range(len(rows))]
+    elif not table.figures:  # stages, causes or attacks, the largest first
+        wanted = list(range(count))
     else:
         by_marks = {tuple(words): place for place, words in enumerate(marks.values())}
         even = [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)]
         wanted = [*even[-1:], *by_marks.values(), *even]
-    left_out = {"rows": len(rows) - count, "columns": len(answer.table.head) - len(table.head)}
+    left_out = {"rows": len(rows) - count, "columns": columns - len(table.head)}
     rows = [rows[place] for place in sorted(list(dict.fromkeys(wanted))[:count])]
-    return [*head, *rows, *_legend(answer, rows, left_out)]
+    complete = [] if left_out["rows"] else [label for labels in table.figures for label in labels]
+    return _Text([*head, *rows, *_legend(answer, rows, left_out)], complete)
 
 
-def _grid(answer: Answer, room: int) -> list[str]:
+def _grid(answer: Answer, room: int) -> _Text | None:
     """A sweep of several keys with as many figures as fit; nothing if the main one does not.
 
     Further runs were made for a capacity, so it is shown with another figure, even beyond the room.
     """
     if not answer.main or not answer.is_sweep:
-        return []
+        return None
     marks = list(find_marks(answer.judgments, answer.chosen).values())
-    count = len(answer.table.head) - answer.table.text_columns - any(marks)
     capacities = [figure.label for figure in answer.figures if figure.is_capacity]
     checks = [check for of_point in answer.checks.values() for check in of_point]
     capacities += {check.label for check in checks if check.is_capacity and check.label}
+    columns = answer_grid.order_columns(answer.table, answer.main, any(marks), capacities)
+    count = len(columns)
     fewest = min(count, 2) if capacities and len(answer.points) <= MOST_WITH_CAPACITY else 0
     for shown in range(count, 0, -1):
-        lines = answer_grid.draw_grid(answer.table, answer.main, marks, shown, capacities)
+        lines = answer_grid.draw_grid(answer.table, answer.main, marks, columns[:shown], capacities)
         legend = _legend(answer, lines, {"figures": count - shown})
         if lines and (len(lines) + len(legend) <= room or shown <= fewest):
-            return [*lines, *legend]
-    return []
+            labels = [label for place in columns[:shown] for label in answer.table.figures[place]]
+            return _Text([*lines, *legend], labels)
+    return None
 
 
 def _legend(answer: Answer, rows: Sequence[str], left_out: Mapping[str, int]) -> list[str]:

@@ -27,6 +27,7 @@ from .answer_marks import tell_runs
 NO_VALUE = "–"
 BEST, UNRELIABLE, OVERLOADED, SATURATED = "*", "?", "overloaded", "saturated"  # marks
 FAILED = "FAIL"
+RUNS = "runs"  # the column with the runs that `precision` has chosen
 RESULTS = {Verdict.PASSES: "pass", Verdict.FAILS: FAILED, Verdict.UNDECIDED: "undecided", None: ""}
 INFINITE = "in the overall latency, lost messages and unanswered operations count as infinite"
 MOST_LETTERS = 60  # of a swept value
@@ -118,7 +119,24 @@ def with_marks(table: Table, marks: Mapping[int, Sequence[str]]) -> Table:
     if not any(marks.values()):
         return table
     rows = [[*row, " ".join(words)] for row, words in zip(table.rows, marks.values())]
-    return replace(table, head=[*table.head, "result"], rows=rows)
+    return replace(table, head=[*table.head, "result"], rows=rows, figures=[*table.figures, ()])
+
+
+def select_columns(table: Table, places: Sequence[int]) -> Table:
+    """Return a table with only some of its columns."""
+    return replace(
+        table,
+        head=[table.head[place] for place in places],
+        rows=[[row[place] for place in places] for row in table.rows],
+        text_columns=sum(place < table.text_columns for place in places),
+        figures=[table.figures[place] for place in places if table.figures],
+    )
+
+
+def has_figure(table: Table, place: int, labels: Collection[str]) -> bool:
+    """Return whether a column has figures, and no others than those with some labels."""
+    shown = table.figures[place] if table.figures else ()
+    return bool(shown) and all(label in labels for label in shown)
 
 
 def of_checks(judgments: Mapping[int, Judgment], tables: Tables) -> Table:
@@ -234,9 +252,11 @@ def _table(
     tables: Tables,
 ) -> Table:
     written = [_column(label, cells) for label, cells in columns]
+    labels = [list(dict.fromkeys(cell[0].label for cell in cells if cell)) for _, cells in columns]
     if tables.is_staged and len(tables.points) > 1:
-        written.append(("runs", [tell_runs(tables, point) for point in tables.runs]))
-    return _joined(texts, written)
+        written.append((RUNS, [tell_runs(tables, point) for point in tables.runs]))
+        labels.append([RUNS])
+    return replace(_joined(texts, written), figures=[*(() for _ in texts), *labels])
 
 
 def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:

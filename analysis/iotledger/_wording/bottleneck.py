@@ -7,11 +7,8 @@ from __future__ import annotations
 
 from typing import Mapping, NamedTuple, Sequence
 
-from .._base.definitions import STAGE
 from .._base.heading import Heading
 from .._base.text import amount, listed, percent, shortened
-from .._evaluation.answer_figures import Reader
-from .._evaluation.conditions import Term
 from .._judging import advice as advice_file
 from .._judging import experiments
 from .._judging.advice import Advice, Experiment, Measurement
@@ -19,9 +16,11 @@ from .._judging.judgment import Judgment
 from .._subjects import chaincode_times, load, waits
 from .._subjects.load import Use
 from .._subjects.tables import Tables
+from . import busiest
 from .answer_sentences import Places
+from .busiest import Facts
 
-NEAR = 0.7  # utilization from which the terminal names the busiest resource
+NEAR = 0.5  # utilization from which the terminal names the busiest resource
 MOST_LETTERS = 100  # of the error of a further run
 MULTIPLES = {"double": "twice", "halve": "half"}
 AS_WRITTEN = "at the written load (not at capacity)"  # opens the line in an answer that has one
@@ -37,20 +36,13 @@ class Line(NamedTuple):
     advice: Advice | None = None
 
 
-class _Stage(NamedTuple):
-    """The longest stage of a flow."""
-
-    text: str
-    share: float  # of the flow's latency
-
-
 def describe(
     tables: Tables, heading: Heading, judgments: Mapping[int, Judgment], places: Places
 ) -> Line:
     """Return the stored advice, or else the facts of the first point that fails or is overloaded.
 
-    Without such a point, they are of the slowest point, and of the busiest if it is near a limit.
-    A receive buffer that dropped datagrams is named in any case.
+    If no resource is half busy there, they are of the busiest point at which one is. A receive
+    buffer that dropped datagrams is named in any case. Nothing else is near a limit.
     """
     advice = advice_file.load(tables.folder)
     if advice and advice.point in tables.runs:
@@ -59,24 +51,25 @@ def describe(
         return Line(_join([overflow, stored]), True, advice)
     troubled = experiments.find_troubled(judgments)
     point = troubled or experiments.find_slowest(tables, heading)
-    stage = _find_stage(tables, point)
-    uses = {number: use for number in tables.runs if (use := find_busiest(tables, number))}
-    busiest = max(uses, key=lambda number: uses[number].busy) if uses else point
-    is_near_limit = busiest in uses and uses[busiest].busy >= NEAR
     overflow = _describe_overflow(tables, point, places)
-    if not (troubled or overflow or is_near_limit or (stage and stage.share > 0.5)):
-        text = _at(places, busiest, _describe_busiest(uses[busiest])) if uses else ""
-        return Line(text and f"none; {text}", False)
-    said = [_at(places, point, _describe_point(tables, point, judgments))]
-    if is_near_limit and not troubled and busiest != point:
-        said = [
-            _at(places, point, stage.text if stage else ""),
-            _at(places, busiest, _describe_busiest(uses[busiest])),
-        ]
-    if not (overflow or any(said)):
-        return Line("", False)
+    uses = {number: use for number in tables.runs if (use := find_busiest(tables, number))}
+    fullest = max(uses, key=lambda number: uses[number].busy, default=point)
+    facts = of_fullest = busiest.find_facts(tables, point, judgments[point])
+    if fullest != point:
+        of_fullest = busiest.find_facts(tables, fullest, judgments[fullest])
+    if of_fullest.utilization >= NEAR and not (troubled and facts.utilization >= NEAR):
+        facts = of_fullest
     has_real_programs = "guests" in tables or chaincode_times.table_of(tables.folder)
-    return Line(_join([overflow, *said, TRY_ONE_KEY if has_real_programs else TRY_KEYS]), True)
+    hint = TRY_ONE_KEY if has_real_programs else TRY_KEYS
+    if overflow or facts.utilization >= NEAR:
+        text = _at(places, facts.point, _describe_notable(facts, judgments))
+        return Line(_join([overflow, text, hint]), True)
+    if troubled or facts.stage_share > 0.5:
+        said = [_describe_overload(point, judgments), facts.describe()]
+        text = _at(places, point, "; ".join(filter(None, said)))
+        return Line(text and _join([text, hint]), False)
+    text = _at(places, fullest, of_fullest.describe_use())
+    return Line(text and f"none; {text}", False)
 
 
 def _join(sentences: Sequence[str]) -> str:
@@ -104,11 +97,18 @@ def _at(places: Places, point: int, text: str) -> str:
     return f"with {place}, {text}" if place and text else text
 
 
-def _describe_point(tables: Tables, point: int, judgments: Mapping[int, Judgment]) -> str:
-    """Return the facts of a point. A sweep's sentences do not say which queue is overloaded."""
+def _describe_notable(facts: Facts, judgments: Mapping[int, Judgment]) -> str:
+    """Return the overload of a point, and its facts if a resource is at least half busy."""
+    said = [_describe_overload(facts.point, judgments)]
+    if facts.utilization >= NEAR:
+        said.append(facts.describe())
+    return "; ".join(filter(None, said))
+
+
+def _describe_overload(point: int, judgments: Mapping[int, Judgment]) -> str:
+    """Return which queue is overloaded at a point of a sweep, whose sentences do not say it."""
     overload = judgments[point].overload
-    reason = overload.reason if overload and len(judgments) > 1 else ""
-    return "; ".join(filter(None, [reason, describe_facts(tables, point)]))
+    return overload.reason if overload and len(judgments) > 1 else ""
 
 
 def _describe_stored(
@@ -117,8 +117,9 @@ def _describe_stored(
     text = describe_advice(advice)
     if len(advice.runs) < len(tables.runs[advice.point]):
         text = f"in run {listed([str(run) for run in advice.runs])}, {text}"
-    if not advice.key and (facts := _describe_point(tables, advice.point, judgments)):
-        text += f". {_capitalize(facts)}"
+    if not advice.key:
+        facts = busiest.find_facts(tables, advice.point, judgments[advice.point])
+        text = _join([text, _describe_notable(facts, judgments)])
     return _at(places, advice.point, text)
 
 
@@ -149,14 +150,14 @@ def _describe_outcomes(advice: Advice, finished: Sequence[Experiment]) -> str:
         f"{_write(advice, baseline)} to {_write(advice, best.measured)}"
         f"{_describe_state(baseline, best.measured, with_verdict=True)}"
     )
-    if others and others[0].measured.value is not None:
+    if others and others[0].helps and others[0].measured.value is not None:
         second = others[0]
         state = _describe_state(
             baseline, second.measured, with_verdict=bool(second.measured.passed)
         )
         text += f". {_capitalize(describe_change(second, is_brief=True))}"
         value = _write(advice, second.measured)
-        text += f" gives {value}{state}" if second.helps else f" does not help ({value}{state})"
+        text += f" gives {value}{state}"
     return text
 
 
@@ -179,33 +180,12 @@ def name_queue(experiment: Experiment) -> str:
 
 def describe_facts(tables: Tables, point: int) -> str:
     """Return the stage with most of the latency and the busiest resource of one point."""
-    stage, use = _find_stage(tables, point), find_busiest(tables, point)
-    return ", and ".join(filter(None, [stage and stage.text, use and _describe_busiest(use)]))
+    return busiest.find_facts(tables, point).describe()
 
 
 def find_busiest(tables: Tables, point: int) -> Use | None:
-    """Return the busiest resource. A rate limit can be used up without delaying anything."""
-    uses = load.of_points(tables).get(point, [])
-    return next((use for use in uses if use.busy and (use.kind != "throttle" or use.wait)), None)
-
-
-def _describe_busiest(use: Use) -> str:
-    return f"the busiest resource is {use.name} ({percent(use.busy)} utilization)"
-
-
-def _find_stage(tables: Tables, point: int) -> _Stage | None:
-    """Return the longest stage of the slowest flow that has several."""
-    figures = Reader(tables).read(Term(STAGE, "", "", STAGE))
-    staged = [
-        figure for figure in figures if sum(map(bool, figure.parts.get(point, {}).values())) > 1
-    ]
-    if not staged:
-        return None
-    figure = max(staged, key=lambda candidate: sum(candidate.parts[point].values()))
-    name, seconds = next(iter(figure.parts[point].items()))
-    share = seconds / sum(figure.parts[point].values())
-    flow = "" if figure.label == STAGE else f" of {figure.subject}"
-    return _Stage(f"{100 * share:.0f} % of the latency{flow} is in the stage '{name}'", share)
+    """Return the busiest resource of a point."""
+    return busiest.find_use(tables, point)
 
 
 def _write(advice: Advice, measured: Measurement) -> str:

@@ -31,8 +31,10 @@ def write(
     condition: str,
     judgments: Mapping[int, Judgment],
     regions: Regions,
-) -> list[str]:
-    """Return the clauses on the failures, the main figure, the verdicts and overload.
+) -> tuple[list[str], str]:
+    """Return the clauses on the verdicts, the failures, the main figure and overload.
+
+    If these are few, the range of a further figure may follow. Its label is then returned too.
 
     @param choice the clause on a requested choice, which replaces the range of the main figure
     @param loss the share of failures, if there are any and the main figure leaves them out
@@ -42,7 +44,7 @@ def write(
     overloaded = [point for point in judgments if judgments[point].overload]
     saturated = [point for point in judgments if judgments[point].is_saturated]
     ranges = [describe_range(figure, overloaded, regions) for figure in figures]
-    clauses = [choice]
+    clauses = [describe_verdicts(condition, judgments, regions) if condition else "", choice]
     overloads = [judgment.overload for judgment in judgments.values() if judgment.overload]
     excess = overload_sentences.describe_worst(overloads)
     if len(overloaded) == len(judgments):
@@ -51,16 +53,16 @@ def write(
         clauses.append(describe_range(loss, overloaded, regions))
     if not choice:
         clauses += ranges[:1]
-    if condition:
-        clauses.append(describe_verdicts(condition, judgments, regions))
     if 0 < len(overloaded) < len(judgments):
         clauses.append(f"it is overloaded {regions.where(overloaded)}{excess}")
     clauses = list(filter(None, clauses))
-    further = [regions.locate("a resource is saturated", saturated)] if saturated else []
     # Further runs were made for a capacity, so its range is stated whatever else there is to say.
     clauses += [text for figure, text in zip(figures[1:], ranges[1:]) if figure.is_capacity][:1]
-    further += [text for text in ranges[1:] if text not in clauses]
-    return clauses + further[: max(FEWEST_SENTENCES - len(clauses), 0)]
+    if saturated and len(clauses) < FEWEST_SENTENCES:
+        clauses.append(regions.locate("a resource is saturated", saturated))
+    if figures[1:] and len(clauses) < FEWEST_SENTENCES:
+        return [*clauses, ranges[1]], figures[1].label
+    return clauses, ""
 
 
 def describe_flat(flat: Sequence[Axis]) -> str:

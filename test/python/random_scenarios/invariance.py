@@ -209,7 +209,7 @@ def find_wrong_winner(steady: Steady) -> Iterator[str]:
         rows = result.telemetry.query("outcome == 'ok'")
     answer = result.answer
     means = rows[~rows["point"].isin(answer.overloaded)].groupby("point")["latency_s"].mean()
-    is_stated = "without significantly more failures" in answer.sentences[0]
+    is_stated = "without significantly more failures" in " ".join(answer.sentences)
     if len(means) and means.idxmin() not in answer.chosen and not is_stated:
         yield f"the sweep over {key} has the mean latencies {means.tolist()}, but says: {answer}"
 
