@@ -133,7 +133,7 @@ def test_where_nothing_succeeded_the_answer_says_so():
         {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
     )
 
-    assert found.sentences[0].startswith("Nothing succeeded at any point")
+    assert found.sentences[1].startswith("Nothing succeeded at any point")
     assert found.passed == {1: False, 2: False}
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
 
@@ -363,7 +363,7 @@ def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
     )
 
     assert [checks[0].judged for checks in found.checks.values()] == [0.5, math.inf]
-    assert found.sentences[1].startswith("The mean latency of delivered messages is 500 ms")
+    assert found.sentences[2].startswith("The mean latency of delivered messages is 500 ms")
     assert "the overall latency is infinite" in " ".join(str(found).split())
 
 
@@ -511,7 +511,10 @@ def test_find_and_compare_print_json(capfd):
     (row,) = said["rows"]
     assert said["verdict"] == "untested"
     assert "difference is in telemetry.latency max" in said["answer"][1]
-    assert " ".join(printed.err.split()).startswith(" ".join([said["question"], *said["answer"]]))
+    assert said["answer"][0] == "Untested."
+    assert " ".join(printed.err.split()).startswith(
+        f"{said['question']} In B, telemetry.latency max is {row['ratio']:.3g} times as high"
+    )
     options = ["--while", "p95 latency < 1us", "--tries", "1", "--json", "--as-written"]
     assert cli.main(["find", "plant.yaml", "link.delay", *options]) == 1
     limit = strict(capfd.readouterr().out)

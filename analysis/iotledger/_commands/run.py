@@ -208,9 +208,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
 
     def answer(*merged: Any) -> None:
         settler(*merged)
+        printer.print_answer(*merged)
         if not settler.interruption:
             adviser(*merged)
-        printer(*merged)
+        printer.print_rest(*merged)
 
     try:
         shown = partial(
