@@ -203,6 +203,9 @@ AuthenticationRow::Describe()
         Column("resumed", &Row::isResumed, "",
             "1 for a TLS handshake that resumed a session, and 0 for a full one. Empty for other "
             "schemes, and unless the outcome is ok."),
+        Column("missing_datagrams", &Row::missingDatagrams, "",
+            "Datagrams that its parties sent, but that no party had received at the end of the "
+            "run. Empty unless the transport is UDP."),
     });
     // clang-format on
     return table;

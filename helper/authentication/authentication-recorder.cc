@@ -51,6 +51,10 @@ AuthenticationRecorder::HandleStarted(uint32_t session)
     record.session = session;
     const auto turns = static_cast<uint32_t>(m_settings.layout->GetScheme().GetTurns().size());
     m_inFlight[session] = {&record, std::vector<HostTimes>(turns), 0, turns};
+    if (m_settings.isOverUdp)
+    {
+        m_overUdp[session] = &record;
+    }
     if (!m_timeout.IsSet())
     {
         PlanTimeout();
@@ -97,6 +101,25 @@ AuthenticationRecorder::HandleTurnEnded(uint32_t session,
     {
         progress.record->times = progress.paths[turn];
         End(found, Outcome::OK);
+    }
+}
+
+void
+AuthenticationRecorder::HandleDatagramSent(uint32_t session)
+{
+    if (const auto found = m_overUdp.find(session); found != m_overUdp.end())
+    {
+        ++found->second->missingDatagrams;
+    }
+}
+
+void
+AuthenticationRecorder::HandleDatagramReceived(uint32_t session)
+{
+    const auto found = m_overUdp.find(session);
+    if (found != m_overUdp.end() && found->second->missingDatagrams > 0)
+    {
+        --found->second->missingDatagrams;
     }
 }
 
@@ -168,6 +191,10 @@ AuthenticationRecorder::AddRows(CsvTable& table, uint64_t run) const
         row.outcome = GetOutcomeName(record.outcome);
         row.retransmissions = record.retransmissions;
         row.isResumed = record.isResumed;
+        if (m_settings.isOverUdp)
+        {
+            row.missingDatagrams = record.missingDatagrams;
+        }
         if (record.outcome == Outcome::OK)
         {
             // Both ends of a TLS handshake may work at once, but only for a short time.

@@ -54,6 +54,7 @@ class AuthenticationRecorder : public AuthenticationObserver
         uint16_t retransmissions{0};
         Outcome outcome{Outcome::IN_FLIGHT};
         std::optional<bool> isResumed{}; //!< only a complete TLS handshake has it
+        uint32_t missingDatagrams{0};    //!< sent, and not received so far
     };
 
     /// Is told of each authentication. A record stays in its place.
@@ -87,6 +88,8 @@ class AuthenticationRecorder : public AuthenticationObserver
                          std::size_t turn,
                          std::size_t after,
                          const HostTimes& times) override;
+    void HandleDatagramSent(uint32_t session) override;
+    void HandleDatagramReceived(uint32_t session) override;
     void HandleRetransmission(uint32_t session, Time timeout) override;
     void HandleFailure(uint32_t session, Failure failure) override;
     void HandleHandshake(uint32_t session,
@@ -124,6 +127,8 @@ class AuthenticationRecorder : public AuthenticationObserver
     Listener* m_listener{nullptr};
     std::deque<Record> m_records;
     InFlight m_inFlight;
+    /// By session, and only over UDP: a datagram may arrive after its authentication has ended.
+    std::unordered_map<uint32_t, Record*> m_overUdp;
     std::size_t m_oldest{0}; //!< place in m_records before which all have ended
     Alarm m_timeout;
     std::unordered_map<uint32_t, QueueTotals> m_expired; //!< by id of the device; never iterated

@@ -36,6 +36,7 @@ struct AuthenticationRow
     TimeCell network;
     uint64_t retransmissions{0};
     std::optional<uint64_t> isResumed{};
+    std::optional<uint64_t> missingDatagrams{};
 };
 
 /// A row of authentication_bytes.csv. Internal.

@@ -48,6 +48,10 @@ class AuthenticationObserver
                                  std::size_t after,
                                  const HostTimes& times) = 0;
 
+    /// A message or a part of one has left its sender. This and the next are told only over UDP.
+    virtual void HandleDatagramSent(uint32_t session) = 0;
+    virtual void HandleDatagramReceived(uint32_t session) = 0;
+
     /// A timer has expired. @param timeout for how long it ran
     virtual void HandleRetransmission(uint32_t session, Time timeout) = 0;
 

@@ -197,6 +197,10 @@ SchemeParty::HandleMessage(const SharedBytes& message)
     {
         m_equipment.traces->NoteReceived(message);
     }
+    if (header && m_settings->observer && m_carrier->LosesMessages())
+    {
+        m_settings->observer->HandleDatagramReceived(header->session);
+    }
     Input input{message.GetSize(), GetReadCost(message.GetSize())};
     Session* session = header ? Find(*header) : nullptr;
     if (session && Assemble(*session, *header))
@@ -401,6 +405,10 @@ SchemeParty::Send(uint32_t number, Steps steps)
             if (m_equipment.traces)
             {
                 m_equipment.traces->NoteSent(message);
+            }
+            if (m_settings->observer && m_carrier->LosesMessages())
+            {
+                m_settings->observer->HandleDatagramSent(number);
             }
             m_carrier->Send(layout.Find(GetTurn(step).to, number), number, message);
         }

@@ -78,6 +78,27 @@ def test_each_expired_timer_is_a_wait() -> None:
     assert rows["waited_s"].sum() == pytest.approx(0.7 * expired)
 
 
+@pytest.mark.parametrize("fidelity", ["message", "packet"])
+def test_retransmissions_without_loss_are_counted_as_spurious(fidelity: str) -> None:
+    """The answer arrives after four delays, or 1.6 s, so only the timer of 1 s expires."""
+    keys = {"network.link.delay": "400ms", "network.fidelity": fidelity}
+
+    result = il.run({**exchanges(3, interval="10s", duration="20s"), **keys})
+
+    assert list(result.authentications["missing_datagrams"]) == [0] * 6
+    note = f"6 spurious retransmissions: the timer expired without any loss; see {TIMER}."
+    assert note in result.answer.warnings
+
+
+def test_retransmissions_after_a_loss_are_not_spurious() -> None:
+    """Each lost request or answer makes the sensor's timer expire once."""
+    result = il.run(lossy(0.02))
+
+    rows = result.authentications.query("outcome == 'ok'")
+    assert list(rows["missing_datagrams"]) == list(rows["retransmissions"])
+    assert rows["retransmissions"].any() and "spurious" not in str(result.answer)
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
 @pytest.mark.parametrize("loss, figure", [(0.02, "p99"), (0.002, "max")])
@@ -213,7 +234,7 @@ def test_the_broker_that_dropped_is_named_with_the_key_that_reaches_it() -> None
     answer = il.run(scenario, advice=True).answer
 
     (line,) = answer.failures
-    assert "(broker has mosquitto's default limits: it is not in mqtt.configuredBrokers)" in line
+    assert "(broker is not in mqtt.configuredBrokers, so " in line and "default of 1,000)" in line
     assert answer.advice.key == "mqtt.configuredBrokers"
     assert answer.advice.experiments[0].measured.value == 0
 

@@ -1175,6 +1175,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "integer", "",
                 "1 for a TLS handshake that resumed a session, and 0 for a full one. Empty for other schemes, and"
                 " unless the outcome is ok."),
+            "missing_datagrams": (
+                "integer", "",
+                "Datagrams that its parties sent, but that no party had received at the end of the run. Empty "
+                "unless the transport is UDP."),
         },
     },
     "balance": {

@@ -17,7 +17,7 @@ from .._base.described import CAUSES, Cause
 from .._base.frames import groups
 from .._base.points import unquoted
 from .._base.quantities import Quantity
-from .._base.text import WIDTH, human, listed, percent, print_table
+from .._base.text import WIDTH, human, listed, noun, percent, print_table
 from .._figures import sequence_chart
 from .._figures.report_page import Section
 from . import authentication_usage, course, scheme_costs, slowest
@@ -29,6 +29,7 @@ from .waits import RECEIVE_BUFFER
 SECTION = "authentication"
 NO_ANSWER = "no answer"  # the outcome after the loss of datagrams
 FAILED = "authentications-failed"  # the event that has the cause of their failure
+TIMER = "authentication.udp.retransmissionTimeout"
 BY_HANDSHAKE = ("authentication.resumed-latency", "authentication.full-latency")
 REASONS = {
     Cause.AUTHENTICATION_TIMEOUT: "they took longer than {key}",
@@ -43,6 +44,7 @@ class Authentications(Activity):
     columns = (
         *("outcome", "node", "start_s", "end_s", "latency_s"),
         *("compute_s", "core_wait_s", "network_s", "resumed"),
+        *("retransmissions", "missing_datagrams"),
     )
     has_only_times = True
     nouns, prefix, whom = "authentications", "authentication", "node"
@@ -108,9 +110,10 @@ class Authentications(Activity):
             )
 
     def qualify(self, tables: Tables, quantities: Sequence[str]) -> Iterator[str]:
-        """Give the share of resumed handshakes, and the energy without the idle time."""
+        """Give the resumed handshakes, spurious retransmissions and energy without idle time."""
         if not quantities or not set(quantities) <= set(BY_HANDSHAKE):
             yield from _describe_resumed(tables.rows(self))
+        yield from _describe_spurious(tables)
         yield from authentication_usage.describe_added_energy(tables, quantities)
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -186,6 +189,19 @@ def _describe_resumed(rows: pd.DataFrame) -> Iterator[str]:
         yield (
             f"With resumption, the figures of tls mix resumed handshakes ({' to '.join(ends)}) and "
             f"full ones; see {listed(BY_HANDSHAKE)}."
+        )
+
+
+def _describe_spurious(tables: Tables) -> Iterator[str]:
+    """Count the retransmissions of authentications that lost nothing, where they are most."""
+    rows = tables.authentications
+    rows = rows[(rows["missing_datagrams"] == 0) & (rows["retransmissions"] > 0)]
+    if len(rows):
+        rows = rows[rows["point"] == rows.groupby("point")["retransmissions"].sum().idxmax()]
+        count = int(rows["retransmissions"].sum())
+        yield (
+            f"{count:,} spurious {noun(count, 'retransmissions')}{tables.tell_place(rows)}: the "
+            f"timer expired without any loss; see {TIMER}."
         )
 
 

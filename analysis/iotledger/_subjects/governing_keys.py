@@ -20,12 +20,6 @@ class GoverningKey:
     name: str
     unconfigured: str = ""  # the broker that has default limits, as the key does not select it
 
-    def describe(self) -> str:
-        """Return the key, or why it concerns the broker."""
-        if not self.unconfigured:
-            return self.name
-        return f"{self.unconfigured} has mosquitto's default limits: it is not in {self.name}"
-
 
 def find(tables: Tables, point: int, code: str) -> GoverningKey:
     """Return the key of a cause code, or the one that most of a point's drops name instead."""

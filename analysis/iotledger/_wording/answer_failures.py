@@ -9,6 +9,7 @@ import re
 from dataclasses import dataclass
 from typing import Any, Sequence
 
+from .. import _core
 from .._base import causes
 from .._base.text import noun
 from .._subjects import balance, failures, governing_keys
@@ -16,6 +17,7 @@ from .._subjects.tables import Tables
 from .answer_sentences import Places
 
 MOST_KINDS = 10
+QUEUE_LIMIT = "mqtt.maxQueuedMessages"
 
 
 @dataclass(frozen=True)
@@ -57,7 +59,13 @@ def _name_failed(kind: str, count: int) -> str:
 def _find_unnamed_key(tables: Tables, point: int, cause: str) -> str:
     """Return the key that governs a cause of balance.csv, unless the cause's own text names it."""
     key = governing_keys.find(tables, point, causes.CODES.get(cause, ""))
-    return "" if key.name in cause else key.describe()
+    if key.unconfigured:
+        (queue,) = (row for row in _core.schema() if row["key"] == QUEUE_LIMIT)
+        return (
+            f"{key.unconfigured} is not in {key.name}, so it queues mosquitto's default of "
+            f"{int(queue['default']):,}"
+        )
+    return "" if key.name in cause else key.name
 
 
 def _name_place(occurrences: Sequence[_Occurrence], places: Places) -> str:
