@@ -80,13 +80,16 @@ def test_each_expired_timer_is_a_wait() -> None:
 
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
 def test_retransmissions_without_loss_are_counted_as_spurious(fidelity: str) -> None:
-    """The answer arrives after four delays, or 1.6 s, so only the timer of 1 s expires."""
-    keys = {"network.link.delay": "400ms", "network.fidelity": fidelity}
+    """The answer arrives after two delays, or 1.6 s, so only the timer of 1 s expires.
+
+    The run ends with the last authentication, whose repeated answer is then still on its way.
+    """
+    keys = {"network.link.delay": "800ms", "network.fidelity": fidelity}
 
     result = il.run({**exchanges(3, interval="10s", duration="20s"), **keys})
 
-    assert list(result.authentications["missing_datagrams"]) == [0] * 6
-    note = f"6 spurious retransmissions: the timer expired without any loss; see {TIMER}."
+    assert list(result.authentications["missing_datagrams"]) == [0, 0, 0, 0, 0, 1]
+    note = f"5 spurious retransmissions: the timer expired without any loss; see {TIMER}."
     assert note in result.answer.warnings
 
 

@@ -691,6 +691,6 @@ faults: [{ type: crash, node: broker, at: 5s }]
         )
     )
 
-    assert "once for each of its subscribers (in this result, up to 3 times)" in " ".join(
+    assert "once for each of its subscribers (up to 3)" in " ".join(
         result.answer.warnings
     )

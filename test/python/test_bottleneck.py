@@ -109,6 +109,15 @@ def test_the_keys_with_most_conflicts_are_named() -> None:
     assert len(counts) == 5 and [counts[key] for key in named] == list(counts)
 
 
+def test_a_busy_run_without_a_problem_is_not_sent_to_the_advice() -> None:
+    scenario = sender(7, "100ms", **{"hosts.broker.cores": 4, "mqtt.packetCost": "10ms"})
+
+    answer = il.run(scenario).answer
+
+    assert answer.is_near_limit and not answer.overloaded
+    assert answer.bottleneck.endswith("utilization)")
+
+
 def test_without_further_runs_there_are_only_facts() -> None:
     scenario = sender(12, "100ms", **{"hosts.broker.cores": 4, "mqtt.packetCost": "10ms"})
 

@@ -92,10 +92,7 @@ class Balance(Subject):
             return
         most = failed.groupby(["point", "group"])["subscriber"].nunique().max()
         if most > 1:
-            yield (
-                "A failed message counts once for each of its subscribers (in this result, up to "
-                f"{most:,} times)."
-            )
+            yield f"A failed message counts once for each of its subscribers (up to {most:,})."
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints the balance, unless every message has arrived."""

@@ -32,10 +32,7 @@ def notes(tables: Tables) -> Iterator[str]:
             "connection, and QoS 0 messages are lost."
         )
     if text := tell_nat(tables):
-        yield (
-            f"Messages can be late or lost because of {text}. An mqtt.keepAlive below natTimeout "
-            "keeps a connection open."
-        )
+        yield f"Messages can be late or lost because of {text}; see mqtt.keepAlive."
     if nodes := _unreachable(tables):
         yield (
             f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is "

@@ -332,7 +332,8 @@ def _lay_out(answer: Answer, sentences: Sequence[str]) -> _Text:
     for most in range(MOST_FAILURES, 0, -1):
         bottom = _bottom(answer, most)
         if len(top) + len(table.lines) + len(bottom) < lines:
-            return replace(table, lines=[*top, "", *table.lines, *bottom])
+            gap = [""] if table.lines else []
+            return replace(table, lines=[*top, *gap, *table.lines, *bottom])
     bottom = _bottom(answer, 1, is_clipped=True)
     room = lines - len(top) - len(bottom)
     if len(table.lines) > room:

@@ -60,7 +60,9 @@ def describe(
     if of_fullest.utilization >= NEAR and not (troubled and facts.utilization >= NEAR):
         facts = of_fullest
     has_real_programs = "guests" in tables or chaincode_times.table_of(tables.folder)
-    hint = TRY_ONE_KEY if has_real_programs else TRY_KEYS
+    hint = ""
+    if troubled:
+        hint = TRY_ONE_KEY if has_real_programs else TRY_KEYS
     if overflow or facts.utilization >= NEAR:
         text = _at(places, facts.point, _describe_notable(facts, judgments))
         return Line(_join([overflow, text, hint]), True)

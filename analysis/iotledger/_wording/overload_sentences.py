@@ -63,10 +63,7 @@ def write_notes(tables: Tables, figures: Sequence[Figure], regions: Regions) -> 
             claim += " wherever it is not overloaded"
         elif len(tables.points) > 1:
             claim = f"{regions.where(served)}, {claim}"
-        return [
-            as_sentence(f"{claim}: all its {flow.activity.nouns} succeeded, and no queue grew")
-            + " Their throughput is below the offered rate because the run is short."
-        ]
+        return [as_sentence(f"{claim}; its throughput is lower only because the run is short")]
     return []
 
 
