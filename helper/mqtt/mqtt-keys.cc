@@ -51,6 +51,9 @@ DescribeMqtt()
     const std::vector<KeyCondition> shipped{{"mqtt.profile", "mosquitto"},
                                             {"mqtt.profile", "none"}};
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
+    const std::vector<std::string> forgotten{"subscriber-not-subscribed",
+                                             "in-crashed-broker",
+                                             "in-stopped-broker"};
     const KeyCondition tls{"network.transport", "tls"};
     const auto* const brokers = "names or globs of brokers, such as broker or broker1";
     const auto* const globs = "names or globs of nodes such as publisher*, device1 or broker2";
@@ -139,9 +142,11 @@ DescribeMqtt()
             "2.0.22"}).AsLimit(),
         Attribute("mqtt.deviations", "MqttBroker", "Deviations").Optional().AsLimit(),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared").AsTimer(),
-        Attribute("mqtt.persistence", "MqttBroker", "Persistence").AsTimer(),
+        Attribute("mqtt.persistence", "MqttBroker", "Persistence").AsTimer()
+            .RelievedByChange("false", "true").TriedFor(forgotten),
         Attribute("mqtt.autosaveInterval", "MqttBroker", "AutosaveInterval")
-            .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer().Needs(savesByTime),
+            .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer().Needs(savesByTime)
+            .RelievedByChange("", "1s").TriedFor(forgotten),
         Attribute("mqtt.maxPacketSize", "MqttBroker", "MaxPacketSize").InBytes()
             .RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("mqtt.maxKeepAlive", Form::TIME, "",
@@ -300,7 +305,9 @@ DescribeMqtt()
             "Whether simulated MQTT clients and bridges connect through WebSocket (RFC 6455): ws "
             "over TCP, or wss if network.transport is tls. The HTTP upgrade adds one round trip to "
             "each connection, and a frame header adds 2 to 14 bytes to each packet."),
-        Attribute("mqtt.qos", "MtpExperiment", "Qos").Needs(generalQos),
+        Attribute("mqtt.qos", "MtpExperiment", "Qos").Needs(generalQos)
+            .RelievedByChange("0", "1")
+            .TriedFor({"broker-down", "link-down", "publisher-not-connected", "connection-lost"}),
         Own("results.handshakes", Form::FLAG, "false",
             "Whether to write handshakes.csv. That file has a row for each TLS handshake that a "
             "broker completes, and for each client whose attempts are still failing when the run "

@@ -148,6 +148,52 @@ def test_a_burst_that_overflows_a_receive_buffer_gets_a_larger_one() -> None:
 
 
 @pytest.mark.long
+def test_a_limit_that_helps_is_raised_until_it_suffices() -> None:
+    """Twice the default buffer holds about 500 of these datagrams."""
+    scenario = exchanges(2000, startSpread="0s", interval="60s", duration="30s")
+    scenario["authentication"]["udp"] = {"retransmissions": 0}
+
+    answer = il.run({**scenario, "require": "loss < 1%"}, advice=True).answer
+
+    far, twice = (tried for tried in answer.advice.experiments if tried.key == BUFFER)
+    assert far.measured.passed and twice.helps and not twice.measured.passed
+    assert answer.bottleneck.count(BUFFER) == 1
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "mqtt, fault, settings",
+    [
+        ({"qos": 0}, "", {"mqtt.qos": "1"}),
+        ({"qos": 1}, "stop", {"mqtt.persistence": "true"}),
+        ({"qos": 1, "persistence": True}, "crash", {"mqtt.autosaveInterval": "1s"}),
+    ],
+)
+def test_messages_that_an_outage_lost_get_the_key_that_keeps_them(mqtt, fault, settings) -> None:
+    scenario = {
+        "require": "loss = 0",
+        "network.fidelity": "message",
+        "mqtt": {**mqtt, "keepAlive": "5s"},
+        "traffic": {"duration": "90s", "publishers": {"count": 5, "interval": "1s"}},
+        "faults": [
+            {"type": "link-down", "node": "subscriber1", "at": "10s", "until": "50s"},
+            *([{"type": fault, "node": "broker", "at": "30s", "until": "35s"}] if fault else []),
+        ],
+    }
+
+    best = il.run(scenario, advice=True).answer.advice.experiments[0]
+
+    assert best.settings == settings and best.helps
+
+
+def test_advice_that_passes_by_chance_says_so() -> None:
+    lucky = Experiment(SPEED, "double", {SPEED: "2"}, Measurement(0.5, True, is_doubtful=True), True)
+    advice = Advice(1, [1], "p95 latency", "s", False, Measurement(1.0, False), [lucky])
+
+    assert bottleneck.describe_advice(advice).endswith("meets the condition in this run")
+
+
+@pytest.mark.long
 @pytest.mark.parametrize(
     "strategy, field, value",
     [({"type": "quorum", "witnesses": 4}, "witnesses", "2"), ("broadcast", "type", "quorum")],

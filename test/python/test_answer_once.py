@@ -201,3 +201,21 @@ def test_a_round_that_fails_is_not_given_the_load_of_another():
     assert "of the latency of light" in found.bottleneck
     utilization = float(re.search(r"([\d.]+) % utilization", found.bottleneck)[1]) / 100
     assert utilization <= during["busy"].max() < 0.5
+
+
+@long
+def test_precision_shows_the_figure_of_its_condition_once(tmp_path):
+    traffic = {"duration": "5s", "publishers": {"count": 20, "arrivals": "poisson"}}
+    scenario = {**MESSAGES, "answer": ["mean latency"], "require": "mean latency < 1s"}
+
+    found = il.run({**scenario, "traffic": traffic}, precision=0.05).answer
+
+    assert found.sentences[0].startswith("Yes: the mean latency is") and "─" not in str(found)
+
+
+def test_a_throughput_says_if_less_is_offered_than_required():
+    traffic = {"duration": "20s", "publishers": {"count": 5, "interval": "1s"}}
+
+    found = il.run({**MESSAGES, "traffic": traffic, "require": "throughput > 10"}).answer
+
+    assert "(only 5.00 offered), against 10" in found.sentences[0]

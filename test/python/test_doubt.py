@@ -216,3 +216,15 @@ def test_the_transactions_of_a_program_cost_as_much_as_those_of_a_round():
     seconds = counted_work.estimate_run(result.folder, programmed.core) - counted_work.PYTHON_START
     assert len(result.transactions) == 600
     assert seconds == pytest.approx(effort.expected_seconds(written.core), rel=0.4)
+
+
+@pytest.mark.long
+def test_runs_that_do_not_decide_are_named_with_their_figure(monkeypatch):
+    """The budget pays for ten runs of 20 senders, which are too few trials for the loss."""
+    monkeypatch.setattr("iotledger._runs.inquiry.find_budget", lambda _: 10.0)
+    monkeypatch.setattr("iotledger._runs.inquiry.Inquiry.cost", 10.0)
+    traffic = {"duration": "5s", "publishers": {"count": 20, "interval": "1s"}}
+
+    answer = il.run({**IDLE, "traffic": traffic}, advice=True).answer
+
+    assert "(unreliable: 10 runs give 0 %, but do not decide it)" in answer.sentences[0]

@@ -299,6 +299,25 @@ def test_the_bursts_of_key_verification_are_trials():
     assert value.trials == (len(result.draws) - 3) < value.count / 4  # the last lie beyond the end
 
 
+def test_the_mean_of_bursts_allows_for_an_overlap_that_the_run_lacks():
+    """By Lindley's recursion, the mean latency is 88 ms. Without an overlap, it is 50 ms."""
+    _, value = count_trials(bursts_of_readers(), "mean latency")
+    _, alone = count_trials(bursts_of_readers(parties={"reader": 1, "server": 1}), "mean latency")
+
+    assert value.number < 0.051 and 0.088 < value.interval().high < 0.5
+    assert alone.interval().high < 0.051
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", [3, 5])
+def test_precision_gives_no_yes_for_the_mean_of_lucky_bursts(seed):
+    scenario = {**bursts_of_readers(), "seed": seed}
+
+    _, check = first_check(scenario, "mean latency < 65ms", precision=0.05)
+
+    assert not check.passed
+
+
 @pytest.mark.long
 def test_precision_does_not_take_fifty_lucky_bursts_for_thousands_of_trials():
     """By Lindley's recursion, the p99 latency is 1.28 s. The first ten runs have no overlap."""

@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from typing import Sequence
 
 import numpy as np
+import pandas as pd
 from numpy.typing import NDArray
 
 from .._base.frames import label_rows, places
@@ -31,6 +32,7 @@ EDGES = "the start and the end of the run change it"
 NO_RESULT = "no operation succeeds while it is measured"
 PART_OF_CYCLE = "the run ends within a cycle of the traffic"
 SHARE = "share"  # the mean of numbers that are 0 or 1
+ENOUGH_OVERLAPS = 10  # the usual number of events from which a normal approximation holds
 
 Numbers = NDArray[np.float64]
 
@@ -122,18 +124,60 @@ def with_trials(
             ci95 = max(value.ci95, half_width) if math.isfinite(half_width) else math.nan
             value = replace(value, ci95=ci95)
     elif statistic == "mean" and clusters.phases:
-        runs = np.unique(flows.operations(*place).runs)
-        seconds = sum(flows.period_of(*place, int(run)).length for run in runs)
-        rate = flows.count_messages(*place) / seconds if seconds else math.inf
-        bounds = MeanBounds(clusters, value.number, rate)
+        bounds = MeanBounds(clusters, value.number, _find_rate(place))
         if len(clusters.sizes) == 1:  # which shows no variance
             one_phase = Caveat(PHASES, 0.0, math.inf, is_of_sampling=True)
             value = replace(value, caveats=[*value.caveats, one_phase])
+    elif statistic == "mean":
+        bounds = _bound_bursts(value.number, series, rows, clusters, place)
     if found.by_phase is not None:
         # Every cycle repeats the first, so these batches are parts of the cycle.
         parts = np.array_split(series[found.by_phase], min(BATCHES, len(clusters.sizes)))
         value = replace(value, phases=_spread(value, statistic, parts))
     return replace(value, bounds=bounds)
+
+
+def _find_rate(place: tuple[Tables, Flow, int]) -> float:
+    """Return the operations of a flow per second."""
+    runs = np.unique(flows.operations(*place).runs)
+    seconds = sum(flows.period_of(*place, int(run)).length for run in runs)
+    return flows.count_messages(*place) / seconds if seconds else math.inf
+
+
+def _bound_bursts(
+    mean: float,
+    latencies: Numbers,
+    rows: NDArray[np.intp],
+    clusters: Clusters,
+    place: tuple[Tables, Flow, int],
+) -> MeanBounds | None:
+    """Return the bounds of a mean while too few bursts have overlapped for its spread to tell."""
+    tables, flow, _ = place
+    messages = trials.of_table(tables, flow.activity).messages[rows]
+    sizes = clusters.count_hits(clusters.labels[np.unique(messages, return_index=True)[1]])
+    senders = flows.senders(*place)["count"].sum()
+    if sizes.max() == 1 or senders < 2:
+        return None
+    table = tables.rows(flow.activity)
+    begins = table[flow.activity.begin].to_numpy(dtype=float)[rows]
+    ends = begins + np.where(np.isfinite(latencies), latencies, 0.0)
+    if _count_overlaps(clusters, table["run"].to_numpy()[rows], begins, ends) >= ENOUGH_OVERLAPS:
+        return None
+    # A few bursts do not tell their rate either, so the unseen ones add to it.
+    unseen = clusters.highest_share(np.zeros(len(sizes)), (1 - PRINTED) / 2)
+    rate_of_others = _find_rate(place) / (1 - unseen) * (senders - 1) / senders
+    return MeanBounds(clusters, mean, rate_of_others, np.square(sizes).sum() / sizes.sum())
+
+
+def _count_overlaps(
+    clusters: Clusters, runs: NDArray[np.int64], begins: Numbers, ends: Numbers
+) -> int:
+    """Return how many trials begin before an earlier one of their run has ended."""
+    operations = pd.DataFrame({"run": runs, "begin": begins, "end": ends})
+    spans = operations.groupby(clusters.labels).agg({"run": "first", "begin": "min", "end": "max"})
+    spans = spans.sort_values("begin")
+    busy_until = spans.groupby("run")["end"].cummax().groupby(spans["run"]).shift()
+    return int((spans["begin"] < busy_until).sum())
 
 
 @dataclass(frozen=True)

@@ -127,16 +127,18 @@ class PercentileBounds(Bounds):
 
 @dataclass(frozen=True, eq=False)
 class MeanBounds(Bounds):
-    """Those of the mean latency of periodic senders, which allow for collisions that no run had.
+    """Those of a mean latency, which allow for collisions between trials that no run had.
 
     An operation finds another one in progress with a probability of at most their mean number
-    (Little's law), and then waits for half of it on average (the N*D/D/1 queue at a low load).
+    (Little's law), and then waits for half of it on average (the N*D/D/1 queue at a low load). If
+    that one belongs to a burst, it waits for half of the burst (the queue with batch arrivals).
     """
 
     mean: float  # [s]
-    rate: float  # [1/s] of the operations
+    rate: float  # [1/s] of the operations that one can collide with
+    batch: float = 1.0  # the mean size of the burst to which an operation belongs
 
     def _compute(self, tail: float) -> Interval:
         unseen = self.clusters.highest_share(np.zeros(len(self.clusters.sizes)), tail)
         collisions = min(unseen, self.rate * self.mean)
-        return Interval(self.mean, self.mean * (1 + collisions / 2))
+        return Interval(self.mean, self.mean * (1 + collisions * self.batch / 2))

@@ -30,6 +30,8 @@ class Measurement:
     """By how much the wait in an overloaded queue grows [s/s]."""
     is_saturated: bool = False
     """Whether it is not overloaded, but has a resource that is at least 90 % utilized."""
+    is_doubtful: bool = False
+    """Whether a longer run may give the other verdict."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return its fields in JSON."""
@@ -40,6 +42,7 @@ class Measurement:
             "loss": self.loss,
             "growth": self.growth,
             "saturated": self.is_saturated,
+            "doubtful": self.is_doubtful,
         }
 
     @classmethod
@@ -48,7 +51,8 @@ class Measurement:
         value = None if fields["value"] is None else float(fields["value"])
         loss, growth = float(fields["loss"]), float(fields["growth"])
         is_overloaded, is_saturated = bool(fields["overloaded"]), bool(fields["saturated"])
-        return cls(value, fields["passed"], is_overloaded, loss, growth, is_saturated)
+        is_doubtful = bool(fields.get("doubtful"))
+        return cls(value, fields["passed"], is_overloaded, loss, growth, is_saturated, is_doubtful)
 
 
 @dataclass(frozen=True)

@@ -126,12 +126,13 @@ def _rank_packet_drops(outcome: Outcome) -> Iterator[Candidate]:
 
 
 def _find_fired(outcome: Outcome) -> Iterator[Candidate]:
-    """Yield the keys that are declared for the recorded events and causes, the earliest first."""
+    """Yield the keys that are declared for the causes of loss, and then for the events."""
     events = outcome.events
     # The first election of a channel precedes the load.
     is_repeated = events.duplicated(["run", "channel", "event"])
     events = events[(events["event"] != "leader-elected") | is_repeated]
-    for reason in (*events["event"].unique(), *count_causes(outcome)):
+    losses = [code for code, _ in count_causes(outcome).most_common()]
+    for reason in (*losses, *events["event"].unique()):
         for key in key_traits.list_tried(reason):
             yield Candidate(key, cause=reason)
 

@@ -133,6 +133,7 @@ def measure(goal: Goal, tables: Tables, judgment: Judgment) -> Measurement:
         judgment.failures / max(judgment.ended, 1),
         judgment.overload.growth if judgment.overload else 0.0,
         judgment.is_saturated,
+        bool(judgment.doubt),
     )
 
 
@@ -185,14 +186,15 @@ def choose_further_steps(
     """
     if first.error:
         return ()
+    # No limit is high enough for a queue that keeps growing.
+    may_suffice = candidate.is_limit and not first.measured.is_overloaded
     if first.helps:
-        is_too_little = candidate.is_timer and before.passed is False and not is_met
-        return (FAR_STEP,) if is_too_little else ()
+        is_too_little = before.passed is False and not is_met
+        return (FAR_STEP,) if is_too_little and (candidate.is_timer or may_suffice) else ()
     if candidate.is_timer:
         is_worse = is_harm(before, first.measured) or is_gain(goal, first.measured, before)
         return (1 / FAR_STEP, 1 / STEP if is_worse else FAR_STEP)
-    # No limit is high enough for a queue that keeps growing.
-    return (FAR_STEP,) if candidate.is_limit and not before.is_overloaded else ()
+    return (FAR_STEP,) if may_suffice else ()
 
 
 def sort_best_first(

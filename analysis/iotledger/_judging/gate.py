@@ -16,7 +16,7 @@ from .._base.text import listed, noun, tell_interval
 from .._evaluation import conditions
 from .._evaluation.conditions import Clause
 from .._evaluation.evaluator import Evaluator
-from .._evaluation.intervals import PRINTED
+from .._evaluation.intervals import PRINTED, Interval
 from .._evaluation.value import CHANCE, PHASES, LeftOut, Metric, Value
 from .._subjects import idle
 from .._subjects.publishes import ACKS
@@ -54,6 +54,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         "is_lower_bound",
         "awaits_trials",
         "further",
+        "offered",
     )
 
     label: str = ""  # of the metric that has the value
@@ -67,6 +68,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     is_lower_bound: bool = False  # whether the true value is higher, by an unknown amount
     awaits_trials: bool = False  # whether it is a capacity that an unfinished sweep still lacks
     further: Finding | None = None  # what the further runs for a doubt have shown about it
+    offered: float = math.nan  # if it is the throughput of an open loop: the offered rate [1/s]
 
     def __new__(
         cls,
@@ -86,6 +88,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         is_lower_bound: bool = False,
         awaits_trials: bool = False,
         further: Finding | None = None,
+        offered: float = math.nan,
     ) -> Self:
         check = tuple.__new__(cls, (clause, value, run, error, flow))
         vars(check).update(
@@ -93,7 +96,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         )
         vars(check).update(pooled=pooled, overload=overload)
         vars(check).update(is_capacity=is_capacity, is_lower_bound=is_lower_bound)
-        vars(check).update(awaits_trials=awaits_trials, further=further)
+        vars(check).update(awaits_trials=awaits_trials, further=further, offered=offered)
         return check
 
     @property
@@ -265,6 +268,7 @@ def check_value(clause: Clause, metric: Metric, value: Value, run: int, limited:
         unended=value.unended,
         left_out=value.in_flight if is_excused and value.count else value.left_out,
         is_lower_bound=value.is_lower_bound,
+        offered=value.offered,
     )
 
 
@@ -279,7 +283,8 @@ def tell_doubt(clause: Clause, value: Value, verdict: bool, confidence: float = 
             continue
         if caveat.reason not in (CHANCE, PHASES):
             return caveat.reason
-        if caveat.reason == PHASES or math.isinf(caveat.high):
+        is_empty = value.interval(confidence) == Interval(0.0, math.inf)
+        if caveat.reason == PHASES or math.isinf(caveat.high) or is_empty:
             if value.has_phases:
                 phases = f"{value.trials:,} {noun(value.trials, 'phases')}"
                 return f"it rests on only {phases}, as a periodic sender draws one per run"

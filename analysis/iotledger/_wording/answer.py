@@ -311,7 +311,11 @@ def _write(
             }
             told = [figure for figure in chain(losses, *entries) if figure.label in labels]
             losses = losses if selection.without(losses, told) else []
-            entries = [entry for entry in entries if selection.without(entry, told)]
+            entries = [
+                rest
+                for entry in map(selection.end_to_end, entries)
+                if (rest := selection.without(entry, told))
+            ]
     if judgment.overload and not (said and any(check.overload for check in judgment.checks)):
         said.append(f"It is overloaded: {overload_sentences.describe(judgment.overload)}.")
     if broken := failures.find(tables):
@@ -335,27 +339,27 @@ def _find_stated(
 ) -> tuple[set[str], list[int]]:
     """Return the labels of the figures and the places of the clauses that no table need repeat.
 
-    With several runs, the table of the figures adds their intervals. With `precision`, so does that
-    of the clauses.
+    With several runs, the table of the figures adds their intervals. With `precision`, the verdict
+    has those of its clauses.
 
     @param told the figures that the sentences of the only point are about
     """
-    if tables.is_staged:
-        return set(), []
     labels = set()
     if len(tables.runs[min(tables.runs)]) == 1:
         counts = Counter(figure.entry for figure in told)  # of more, a sentence has only the range
         labels = {figure.label for figure in told if counts[figure.entry] <= MOST_NAMED}
     if tables.unfinished or judgment.violation:
         return labels, []
-    in_verdict = [check.clause for check in verdict.told_checks(judgment.checks)]
+    told_checks = verdict.told_checks(judgment.checks)
+    if tables.is_staged:
+        labels = {check.label for check in told_checks if check.is_told}
+    in_verdict = [check.clause for check in told_checks]
     places = [
         place
         for place, check in enumerate(judgment.checks)
-        if check.clause in in_verdict
-        or (check.label in labels and check.passed and not check.caveat)
+        if check.clause in in_verdict or (check.label in labels and check.passed)
     ]
-    if labels:
+    if labels and not tables.is_staged:
         labels |= {check.label for check in judgment.checks if check.is_told}
     return labels, places
 

@@ -9,6 +9,7 @@ An answer fits into 25 lines of 100 columns, with the paths that the command add
 from __future__ import annotations
 
 import math
+import re
 from dataclasses import dataclass, field, replace
 from typing import Any, Collection, Mapping, Sequence
 
@@ -354,14 +355,18 @@ def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
             more = f"; {rest:,} more in the report" if rest else "; more in the report"
         room = WIDTH - INDENT - len(more)
         line = line if len(line) <= room else answer.brief_failures[place - 1]
-        said += wrap(
-            shortened(line, room if is_clipped else MOST_LETTERS) + more,
-            "failed:" if place == 1 else " ",
-        )
+        line = _clip(line, room if is_clipped else MOST_LETTERS)
+        said += wrap(line + more, "failed:" if place == 1 else " ")
     for place, line in enumerate(answer.full):
         said += wrap(line, " " if place else "capacity:")
     said += trust_lines(answer.trust)
     return [*said, *(line for warning in answer.warnings for line in wrap(warning, "note:"))]
+
+
+def _clip(text: str, most: int) -> str:
+    """Return a text of at most so many letters, which does not end within a number."""
+    clipped = shortened(text, most)
+    return clipped if clipped == text else re.sub(r"\d[\d.,]*…$", "…", clipped)
 
 
 def _requirement(answer: Answer) -> list[str]:

@@ -46,9 +46,10 @@ def describe(
     """
     advice = advice_file.load(tables.folder)
     if advice and advice.point in tables.runs:
-        overflow = _describe_overflow(tables, advice.point, places)
-        stored = _describe_stored(advice, tables, judgments, places)
-        return Line(_join([overflow, stored]), True, advice)
+        said = [_describe_stored(advice, tables, judgments, places)]
+        if not advice.key or advice.experiments[0].queue != waits.RECEIVE_BUFFER:
+            said.insert(0, _describe_overflow(tables, advice.point, places))
+        return Line(_join(said), True, advice)
     troubled = experiments.find_troubled(judgments)
     point = troubled or experiments.find_slowest(tables, heading)
     overflow = _describe_overflow(tables, point, places)
@@ -229,6 +230,7 @@ def _describe_state(before: Measurement, after: Measurement, with_verdict: bool)
         text += f", but {percent(after.loss)} fail"
     if after.passed and not before.passed:
         text += ", and meets the condition"
+        text += " in this run" if after.is_doubtful else ""
     elif after.passed is False and before.passed:
         text += ", but misses the condition"
     elif after.passed is False and with_verdict and not after.is_overloaded:

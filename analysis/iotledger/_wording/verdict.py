@@ -9,7 +9,7 @@ import math
 from typing import Mapping, Sequence
 
 from .._base.definitions import LATENCY
-from .._base.text import listed, noun, over, shortened, tell_interval
+from .._base.text import digits, listed, noun, over, shortened, tell_interval
 from .._evaluation.value import INFINITE
 from .._judging.findings import Finding
 from .._judging.gate import Check
@@ -61,6 +61,10 @@ def _describe_checks(judgment: Judgment, tables: Tables, point: int) -> list[str
         mark = ""
         if check.further and check.is_contradicted:
             mark = f" (further runs: {_describe_finding(check, check.further)})"
+        elif judgment.doubt and check.caveat and check.further:
+            runs = _describe_further_runs(check.further)
+            finding = _describe_finding(check, check.further)
+            mark = f" (unreliable: {runs} give {finding}, but do not decide it)"
         elif judgment.doubt and check.caveat:
             is_new = check.caveat not in caveats
             mark = f" (unreliable: {check.caveat})" if is_new else " (also unreliable)"
@@ -160,4 +164,6 @@ def tell(check: Check, tables: Tables, point: int) -> str:
     if check.unended not in ("", INFINITE):
         return f"the {check.label} {check.unended}{where}, {against}"
     value = over(clause.write(check.value)) if check.is_lower_bound else clause.write(check.value)
+    if not clause.is_upper and check.offered < clause.bound:
+        value += f" (only {digits(check.offered)} offered)"
     return f"the {check.label} is {value}{where}, {against}"
