@@ -283,13 +283,14 @@ def tell_doubt(clause: Clause, value: Value, verdict: bool, confidence: float = 
             continue
         if caveat.reason not in (CHANCE, PHASES):
             return caveat.reason
-        is_empty = value.interval(confidence) == Interval(0.0, math.inf)
-        if caveat.reason == PHASES or math.isinf(caveat.high) or is_empty:
+        if caveat.reason == PHASES or math.isinf(caveat.high):
             if value.has_phases:
                 phases = f"{value.trials:,} {noun(value.trials, 'phases')}"
                 return f"it rests on only {phases}, as a periodic sender draws one per run"
             nouns = "independent trials" if value.bounds else "values"
             return f"it rests on only {value.trials:,} {noun(value.trials, nouns)}"
+        if value.interval(confidence) == Interval(0.0, math.inf):
+            return f"its {100 * confidence:.0f} % confidence interval has no bounds"
         low, high = map(clause.write, value.interval(confidence))
         interval = tell_interval(low, high) or low
         return f"its {100 * confidence:.0f} % confidence interval is {interval}"
