@@ -339,6 +339,7 @@ class AuthenticationPart : public SimulationPart
             const auto& role = m_scheme.GetParties()[party];
             const auto& nodes = m_layout->GetNodes(party);
             std::vector<WaitRecorder::Member> members;
+            members.reserve(nodes.size());
             for (const auto& node : nodes)
             {
                 members.push_back({&node.name, members.size()});

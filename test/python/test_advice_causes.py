@@ -187,7 +187,9 @@ def test_messages_that_an_outage_lost_get_the_key_that_keeps_them(mqtt, fault, s
 
 
 def test_advice_that_passes_by_chance_says_so() -> None:
-    lucky = Experiment(SPEED, "double", {SPEED: "2"}, Measurement(0.5, True, is_doubtful=True), True)
+    lucky = Experiment(
+        SPEED, "double", {SPEED: "2"}, Measurement(0.5, True, is_doubtful=True), True
+    )
     advice = Advice(1, [1], "p95 latency", "s", False, Measurement(1.0, False), [lucky])
 
     assert bottleneck.describe_advice(advice).endswith("meets the condition in this run")

@@ -691,6 +691,4 @@ faults: [{ type: crash, node: broker, at: 5s }]
         )
     )
 
-    assert "once for each of its subscribers (up to 3)" in " ".join(
-        result.answer.warnings
-    )
+    assert "once for each of its subscribers (up to 3)" in " ".join(result.answer.warnings)

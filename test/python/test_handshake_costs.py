@@ -167,8 +167,8 @@ def test_a_board_that_is_described_by_its_times_takes_them_for_tls() -> None:
 def test_a_board_with_given_times_gets_no_server_s_tls_unawares(
     step: dict[str, Any], host: dict[str, Any], missing: str
 ) -> None:
-    own = [{"from": "sensor", "to": "server", "size": "4B", **step}]
-    scenario = make_scenario({"hosts.sensor": host, "authentication.schemes": {"own": own}})
+    steps = [{"from": "sensor", "to": "server", "size": "4B", **step}]
+    scenario = make_scenario({"hosts.sensor": host, "authentication.schemes": {"own": steps}})
 
     said = [str(warning) for warning in il.run(scenario).diagnostics]
 

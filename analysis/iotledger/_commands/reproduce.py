@@ -74,7 +74,7 @@ def add_parser(commands: Commands) -> None:
         "--measure",
         action="store_true",
         help="measure this machine, instead of using the recorded runs. For 'reproduce broker', "
-        "this takes about five minutes; for 'reproduce authentication', it takes about fifteen, and "
+        "this takes about five minutes; for 'reproduce authentication', about fifteen, and "
         "needs root",
     )
     reproduce.add_argument(

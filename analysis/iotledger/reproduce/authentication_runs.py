@@ -61,7 +61,7 @@ def record(points: Sequence[Point], folder: Path, report: Callable[[str, float],
 
     measure(points[0], 0)  # a machine that cannot measure shall not calibrate first
     folder.mkdir(parents=True, exist_ok=True)
-    rows = []
+    rows: list[dict[str, object]] = []
     for number in range(1, ROUNDS + 1):
         step = f"round {number} of {ROUNDS}"
         report(f"{step}: calibrating", len(rows) / (ROUNDS * len(points)))

@@ -116,7 +116,8 @@ PassToCosts(int isSent,
     }
     else if (contentType == SSL3_RT_HEADER && size == TLS_RECORD_HEADER)
     {
-        content.resize(size + 256 * data[3] + data[4]); // only a record's length has a cost
+        const std::size_t length = std::size_t{256} * data[3] + data[4];
+        content.resize(size + length); // only a record's length has a cost
         static_cast<TlsCosts*>(costs)->AddRecord(SharedBytes(std::move(content)), isSent != 0);
     }
 }
