@@ -317,7 +317,7 @@ def test_the_table_gives_the_range_of_a_sweep_and_nothing_for_another_scheme(tmp
     schemes = {"ours": EXCHANGE, "rival": EXCHANGE}
     written = scenario({"sweep": {"network.link.loss": [0, 0.2]}}, schemes=schemes, scheme="ours")
 
-    printed = command(tmp_path, "run", written, "--set", "authentication.interval=1s")
+    printed = command(tmp_path, "run", written, "--set", "authentication.interval=1s", "--all")
 
     lossy = means(il.Result(tmp_path / "out"))["authentication.ip-bytes"].max()
     ours, rival = read_costs(tmp_path / "out", "communication")

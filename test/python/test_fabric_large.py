@@ -174,9 +174,9 @@ def test_below_the_peak_the_bottleneck_is_a_stage_and_not_packet_loss() -> None:
 
     result = il.run(describe("blog", settings))
 
-    answer = " ".join(str(result.answer).split())
-    assert "of the latency is in the stage 'deliver and commit'" in answer
-    assert "dropped" not in answer
+    answer = result.answer
+    assert "of the latency is in the stage 'deliver and commit'" in answer.bottleneck
+    assert "dropped" not in answer.bottleneck + str(answer)
 
 
 @pytest.mark.long

@@ -15,6 +15,7 @@ from .._subjects import flows, load, periods, restrictions
 from .._subjects.flows import Flow
 from .._subjects.subject import Tables, once
 from . import backlogs, stability
+from .batches import has_steady_load
 from .intervals import BATCHES
 from .stability import SATURATED
 from .value import Caveat
@@ -26,7 +27,8 @@ SHORTEST_SAMPLE = 0.1  # [s] in which a peak is looked for. Our choice.
 
 def of_latency(tables: Tables, flow: Flow, point: int, number: float) -> Iterator[Caveat]:
     """Yield the caveats of a latency, the most specific first."""
-    if _is_shorter_than_cycle(tables, point, flow.activity.senders(tables, flow.group)):
+    roles = flow.activity.senders(tables, flow.group)
+    if _is_shorter_than_cycle(tables, point, roles) and has_steady_load(tables, flow, point):
         yield Caveat("the run is shorter than one cycle of the traffic", number)
     yield from of_overload(tables, flow, point, number, math.inf)
 
