@@ -187,7 +187,8 @@ DescribePlatform()
             "Whether the applications access the ledger through an MQTT gateway (if "
             "platform.gateways defines any).").Needs(gateways),
         Attribute("platform.applications[].responseTimeout", "ServiceApplication",
-            "ResponseTimeout").AsTimer(),
+            "ResponseTimeout").RelievedBy(Relief::DOUBLING).AsTimer()
+            .TriedBothWays().TriedFor({"requests-timeout"}),
         Attribute("platform.applications[].refreshInterval", "ServiceApplication",
             "RefreshInterval").AsTimer(),
     };

@@ -211,7 +211,7 @@ class ScenarioKey
     /// Declares what makes the key a candidate for advice, in addition to the rows of waits.csv and
     /// the causes that name it. Call this after declaring the relief.
     /// @param reasons events, cause codes, kinds of waits.csv (if that wait is the longest),
-    /// KIND-drops (if a queue of that kind dropped packets), or slow-clients
+    /// KIND-drops (if such a queue dropped packets), TABLE-OUTCOME, or slow-clients
     ScenarioKey TriedFor(std::vector<std::string> reasons) const;
 
     /// Declares a timer that can be too short as well as too long. The advice and `find` try the

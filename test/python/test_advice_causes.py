@@ -59,6 +59,7 @@ def list_helping(answer: Any) -> dict[str, Experiment]:
 
 def test_each_declared_reason_is_something_that_a_run_records() -> None:
     known = {*EVENTS, *CAUSES, *NAMES, *(f"{kind}-drops" for kind in NAMES), SLOW_CLIENTS}
+    known.add("requests-timeout")
 
     for row in il.schema():
         assert set(row["tried_for"]) <= known, row["key"]
@@ -184,6 +185,36 @@ def test_messages_that_an_outage_lost_get_the_key_that_keeps_them(mqtt, fault, s
     best = il.run(scenario, advice=True).answer.advice.experiments[0]
 
     assert best.settings == settings and best.helps
+
+
+@pytest.mark.long
+def test_a_response_timeout_that_expired_is_lengthened() -> None:
+    """A provider takes 6 s, and the ledger adds several more."""
+    providers = [{"count": 2, "services": "lock", "actTime": "6s"}]
+    applications = [{"count": 3, "service": "lock", "interval": "20s", "responseTimeout": "5s"}]
+    platform = {"duration": "40s", "providers": providers, "applications": applications}
+    scenario = {"network.fidelity": "message", "require": "loss < 1%", "platform": platform}
+
+    best = il.run(scenario, advice=True).answer.advice.experiments[0]
+    limit = il.find(scenario, "responseTimeout", "loss < 1%", advice=False)
+
+    assert best.key.endswith("responseTimeout") and best.measured.passed
+    assert limit.value > 6 and "traffic.patience" not in str(limit)
+
+
+@pytest.mark.long
+def test_advice_quotes_the_warning_that_its_change_brings() -> None:
+    """A tenth of the keep-alive is exactly the NAT's timeout."""
+    scenario = {
+        "require": "p95 latency < 10s",
+        "network": {"fidelity": "message", "link": {"profile": "lte-m", "natTimeout": "2min"}},
+        "mqtt": {"qos": 1, "keepAlive": "20min"},
+        "traffic": {"duration": "3h", "publishers": {"count": 3, "interval": "10min"}},
+    }
+
+    line = il.run(scenario, advice=True).answer.bottleneck
+
+    assert line.startswith("setting mqtt.keepAlive=120s") and "only by exact timing" in line
 
 
 def test_advice_that_passes_by_chance_says_so() -> None:

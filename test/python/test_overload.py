@@ -451,3 +451,17 @@ def test_a_grid_has_the_offered_rate_beside_each_throughput(tmp_path):
     assert "throughput [1/s] of offered:" in text and max(map(len, text.splitlines())) <= 100
     assert text.count("of 8.00") == text.count("of 32.0 overloaded") == 2
     assert "of 32.0" in (tmp_path / "report.html").read_text()
+
+
+def test_a_shared_queue_that_sheds_is_not_blamed_on_one_sender():
+    """20 messages in flight take 80 ms, so the broker serves 250 of 300 per second."""
+    scenario = {
+        "network": {"fidelity": "message", "links": [{"nodes": "subscriber*", "delay": "40ms"}]},
+        "mqtt": {"qos": 1, "maxQueuedMessages": 200},
+        "traffic": {"duration": "20s", "publishers": {"count": 60, "interval": "200ms"}},
+    }
+
+    overload = il.run(scenario).answer.judgments[1].overload
+
+    assert "publisher" not in overload.reason
+    assert overload.excess == pytest.approx(300 / 250 - 1, abs=0.03)

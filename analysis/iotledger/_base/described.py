@@ -290,6 +290,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "platform.providers[].parameters": {"shape": "free"},
     "platform.applications[].count": {"load": "higher"},
     "platform.applications[].payload": {"load": "higher"},
+    "platform.applications[].responseTimeout": {"relief": "double", "tried_for": "requests-timeout", "ways": "both"},
     "platform.applications[].arrivals": {"load": "unordered"},
     "platform.applications[].interval": {"load": "lower"},
     "platform.applications[].jitter": {"load": "unordered"},

@@ -57,7 +57,9 @@ def weigh_flow(tables: Tables, flow: Flow, point: int) -> Balance | None:
             rate = tables.of_nodes(row, "arrival_rate")[0] if column == sender else math.nan
             rate = np.fmin(rate * copies, long_run)
             balance = _weigh_part(tables, flow, point, every[is_worst], rate, nodes.max() + 1)
-            found.append(balance and replace(balance, node=node))
+            # A shared queue that is full can hit one periodic sender far more than the others.
+            if balance and (balance.growth or column != sender or not found[0]):
+                found.append(replace(balance, node=node))
     # A node has the less precise figure, which stands only if the flow dilutes it.
     balances = list(filter(None, found))
     diluted = [balance for balance in balances if balance.excess > 3 * balances[0].excess]

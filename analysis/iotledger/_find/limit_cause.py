@@ -143,7 +143,9 @@ def _from_failures(over: Outcome, under: Outcome | None) -> Cause | None:
         most = ends.loc[ends["count"].idxmax()]
         code = most["cause_code"] or ("timeout" if most["code"] in TIMEOUTS else "")
     kind = "time-out" if how in TIMEOUTS else FAILURE_KINDS.get(causes.kind_of(code), "failure")
-    key = governing_keys.find(over.tables, over.point, code).name
+    key = ""
+    if code in candidates.count_causes(over):  # an outcome may only have the text of a cause
+        key = governing_keys.find(over.tables, over.point, code).name
     see = f"; see {key}" if key else ""
     return Cause(kind, f"failed {what} with the cause '{how}': {count:,}{see}", key)
 

@@ -75,6 +75,8 @@ class Experiment:
     """Why the run ended without a result, if it did."""
     improves: bool = False
     """Whether the figure alone gains 5 %, even if the key does not help."""
+    warning: str = ""
+    """The first warning that the scenario gets only with this change."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return its fields in JSON."""
@@ -88,6 +90,7 @@ class Experiment:
             "node": self.node or None,
             "error": self.error or None,
             "improves": self.improves,
+            "warning": self.warning or None,
         }
 
     @classmethod
@@ -103,6 +106,7 @@ class Experiment:
             str(fields["node"] or ""),
             str(fields["error"] or ""),
             bool(fields.get("improves")),
+            str(fields.get("warning") or ""),
         )
 
 

@@ -126,13 +126,19 @@ def _rank_packet_drops(outcome: Outcome) -> Iterator[Candidate]:
 
 
 def _find_fired(outcome: Outcome) -> Iterator[Candidate]:
-    """Yield the keys that are declared for the causes of loss, and then for the events."""
+    """Yield the keys that are declared for the causes of loss, outcomes and events."""
     events = outcome.events
     # The first election of a channel precedes the load.
     is_repeated = events.duplicated(["run", "channel", "event"])
     events = events[(events["event"] != "leader-elected") | is_repeated]
     losses = [code for code, _ in count_causes(outcome).most_common()]
-    for reason in (*losses, *events["event"].unique()):
+    outcomes = [
+        f"{activity.name}-{name}"
+        for activity in outcome.tables.activities
+        if "outcome" in activity.words
+        for name in outcome.of_point(outcome.tables.rows(activity))["outcome"].unique()
+    ]
+    for reason in (*losses, *outcomes, *events["event"].unique()):
         for key in key_traits.list_tried(reason):
             yield Candidate(key, cause=reason)
 

@@ -10,6 +10,7 @@ Their budget is in estimated CPU time, so every machine makes the same runs.
 from __future__ import annotations
 
 import math
+import re
 import tempfile
 from dataclasses import dataclass, field, replace
 from itertools import islice
@@ -93,6 +94,7 @@ class _Variant(NamedTuple):
     candidate: Candidate
     relief: _core.KeyRelief
     plan: Plan
+    scenario: Scenario
 
 
 @dataclass
@@ -132,7 +134,7 @@ class _Planner:
             except ValueError:  # as when a shorter delay leaves the partitions no lookahead
                 continue
             self.folders.append(folder)
-            yield _Variant(candidate, relief, plan)
+            yield _Variant(candidate, relief, plan, scenario)
 
 
 @dataclass(frozen=True)
@@ -146,7 +148,7 @@ class _Comparison:
 
     def evaluate(self, variant: _Variant, error: str) -> Experiment:
         """Return what a variant has shown. @param error of its run; empty if there was none"""
-        candidate, relief, plan = variant
+        candidate, relief, plan, scenario = variant
         measured = Measurement(None)
         if not error:
             folders = [Path(task.folder) for task in plan.tasks]
@@ -162,6 +164,7 @@ class _Comparison:
             candidate.node,
             error,
             experiments.is_gain(self.goal, self.unchanged, measured),
+            _find_new_warning(self.baseline.scenario, scenario),
         )
 
     def list_further_steps(
@@ -169,11 +172,24 @@ class _Comparison:
     ) -> Iterator[tuple[Candidate, float]]:
         """Yield the candidates that their first experiments have not settled, with new factors."""
         is_met = any(experiment.helps and experiment.measured.passed for experiment in tried)
-        for (candidate, _, _), first in zip(chosen, tried):
+        for (candidate, *_), first in zip(chosen, tried):
             for factor in experiments.choose_further_steps(
                 self.goal, self.unchanged, candidate, first, is_met
             ):
                 yield candidate, factor
+
+
+def _find_new_warning(before: Scenario, after: Scenario) -> str:
+    """Return the first warning that a change brings, unless only its numbers are new."""
+
+    def without_numbers(text: str) -> str:
+        return re.sub(r"\d[\d.,]*\s?\w*", "", text)
+
+    known = {without_numbers(warning.reason) for warning in before.core.diagnostics}
+    for warning in after.core.diagnostics:
+        if without_numbers(warning.reason) not in known:
+            return "; ".join(filter(None, [warning.reason, warning.hint]))
+    return ""
 
 
 @dataclass

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Mapping, NamedTuple, Sequence
 
+from .._base import key_traits
 from .._base.heading import Heading
 from .._base.text import amount, listed, percent, shortened
 from .._judging import advice as advice_file
@@ -167,7 +168,7 @@ def _describe_outcomes(advice: Advice, finished: Sequence[Experiment]) -> str:
     best, *others = finished
     baseline = advice.baseline
     if not best.helps:
-        tried = listed([experiment.key for experiment in finished])
+        tried = listed([_name_tried(experiment) for experiment in finished])
         return f"{_describe_no_help(advice)}. Tried: {tried}"
     queue = name_queue(best)
     text = (
@@ -175,6 +176,8 @@ def _describe_outcomes(advice: Advice, finished: Sequence[Experiment]) -> str:
         f"{_write(advice, baseline)} to {_write(advice, best.measured)}"
         f"{_describe_state(baseline, best.measured, with_verdict=True)}"
     )
+    if best.warning:
+        text += f" (warning: {best.warning})"
     if others and others[0].helps and others[0].measured.value is not None:
         second = others[0]
         state = _describe_state(
@@ -184,6 +187,13 @@ def _describe_outcomes(advice: Advice, finished: Sequence[Experiment]) -> str:
         value = _write(advice, second.measured)
         text += f" gives {value}{state}"
     return text
+
+
+def _name_tried(experiment: Experiment) -> str:
+    """Return a key, with the new value if that is one of several choices."""
+    is_choice = key_traits.find_traits(experiment.key).relief is key_traits.Relief.CHANGE
+    value = next(iter(experiment.settings.values()), "")
+    return f"{experiment.key}={value}" if is_choice else experiment.key
 
 
 def describe_change(experiment: Experiment, is_brief: bool = False) -> str:
