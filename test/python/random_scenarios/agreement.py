@@ -173,6 +173,9 @@ def _fault_of_label(result: il.Result, scenario: il.Scenario, figure: Figure) ->
     if not math.isclose(clause.bound, value, rel_tol=PRINTED):
         return f"a printed value is read as another: {text} is {clause.bound}, and not {value}"
     (check,) = gate.judge(result._evaluator, [clause])[1]
+    never_started = result.events.query("event == 'never-started'")["detail"]
+    if check.error.endswith(tuple(never_started)):  # a condition does not pass on nothing
+        return ""
     # A condition also covers the parts of the traffic that an answer omits.
     has_minor = any(metric.is_minor for metric in result._evaluator.find_judged(clause))
     is_worse = check.value > value or check.judged > value
