@@ -229,7 +229,7 @@ def test_advice_that_passes_by_chance_says_so() -> None:
 @pytest.mark.long
 @pytest.mark.parametrize(
     "strategy, field, value",
-    [({"type": "quorum", "witnesses": 4}, "witnesses", "2"), ("broadcast", "type", "quorum")],
+    [({"type": "quorum", "witnesses": 4}, "witnesses", "1"), ("broadcast", "type", "quorum")],
 )
 def test_fewer_devices_are_asked_if_some_do_not_answer(strategy: Any, field: str, value: str):
     section = {"devices": 30, "registration": "provisioned", "rate": 5, "duration": "30s"}

@@ -13,7 +13,7 @@ from collections import Counter
 from typing import Callable, Iterable, Iterator, NamedTuple
 
 from .._base import causes, key_traits
-from .._base.definitions import BATTERY, UTILIZATIONS
+from .._base.definitions import BATTERY, LOSS, SUCCESS, UTILIZATIONS
 from .._base.described import CAUSES
 from .._evaluation.conditions import Term
 from .._evaluation.evaluator import among
@@ -85,6 +85,8 @@ def rank(
     # Work that still waits at the end of a run is not in waits.csv.
     saturated = [find_candidate(outcome, use) for use in outcome.uses[:1] if use.busy >= FULL]
     first = (*named, *limits[:1], *fired[:1], *waits[:1], *saturated)
+    if term.quantity in (LOSS, SUCCESS) and not outcome.overload:  # then waits matter less
+        first = (*limits[:1], *fired[:1], *saturated, *fired[1:3], *waits[:1])
     second = (*limits[1:2], *fired[1:2], *for_longest, *waits[1:2], *packets[:1], *timers[:1])
     ranked: dict[str, Candidate] = {}
     for candidate in (*first, *second, *fired, *waits, *limits, *packets):
@@ -126,7 +128,7 @@ def _rank_packet_drops(outcome: Outcome) -> Iterator[Candidate]:
 
 
 def _find_fired(outcome: Outcome) -> Iterator[Candidate]:
-    """Yield the keys that are declared for the causes of loss, outcomes and events."""
+    """Yield the keys that are declared for the events, the outcomes and the causes of loss."""
     events = outcome.events
     # The first election of a channel precedes the load.
     is_repeated = events.duplicated(["run", "channel", "event"])
@@ -138,7 +140,7 @@ def _find_fired(outcome: Outcome) -> Iterator[Candidate]:
         if "outcome" in activity.words
         for name in outcome.of_point(outcome.tables.rows(activity))["outcome"].unique()
     ]
-    for reason in (*losses, *outcomes, *events["event"].unique()):
+    for reason in (*events["event"].unique(), *outcomes, *losses):
         for key in key_traits.list_tried(reason):
             yield Candidate(key, cause=reason)
 
