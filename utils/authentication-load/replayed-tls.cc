@@ -113,7 +113,10 @@ ReplayedTls::ReplayedTls(const TlsOptions& options)
                                        nullptr,
                                        nullptr,
                                        nullptr};
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations" // the successor needs a whole provider
     CheckOpenssl(RAND_set_rand_method(&REPEATING), "replacing the random generator");
+#pragma GCC diagnostic pop
 
     const int required = SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT;
     server = MakeContext(options, "server.pem", options.isMutual ? required : SSL_VERIFY_NONE);
