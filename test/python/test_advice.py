@@ -150,7 +150,9 @@ def test_the_timers_of_a_reconnection_are_tried(tmp_path, qos, require):
     advice = run(tmp_path, scenario)[0]["advice"]
 
     assert "mqtt.reconnectDelay" in [tried["key"] for tried in advice["experiments"]]
-    assert advice["key"] == "mqtt.maxReconnectDelay" and advice["experiments"][0]["passed"]
+    passing = [tried["key"] for tried in advice["experiments"] if tried["passed"]]
+    # QoS 1 loses nothing at all.
+    assert passing[: 2 - qos] == ["mqtt.qos", "mqtt.maxReconnectDelay"][qos:]
 
 
 @pytest.mark.long

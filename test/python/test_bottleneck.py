@@ -141,8 +141,9 @@ def test_a_queue_that_overflows_during_an_outage_has_its_key() -> None:
 
     advice = result.answer.advice
     assert advice.key == "mqtt.maxQueuedMessages"
-    saved = (advice.baseline.value - advice.experiments[0].measured.value) * len(result.telemetry)
-    assert saved == pytest.approx(20, abs=1)
+    tenfold, twice, *_ = advice.experiments
+    saved = (advice.baseline.value - twice.measured.value) * len(result.telemetry)
+    assert saved == pytest.approx(20, abs=1) and tenfold.measured.passed
 
 
 @pytest.mark.long

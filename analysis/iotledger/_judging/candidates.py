@@ -34,6 +34,7 @@ class Candidate(NamedTuple):
     node: str = ""  # at which it did so
     cause: str = ""  # the reason for which it is declared, such as an event or a cause code
     is_limit: bool = False  # whether it has dropped or refused work
+    has_fired: bool = False  # whether it is declared for an event, an outcome or a cause of loss
 
     @property
     def reason(self) -> str:
@@ -142,7 +143,7 @@ def _find_fired(outcome: Outcome) -> Iterator[Candidate]:
     ]
     for reason in (*events["event"].unique(), *outcomes, *losses):
         for key in key_traits.list_tried(reason):
-            yield Candidate(key, cause=reason)
+            yield Candidate(key, cause=reason, has_fired=True)
 
 
 def count_causes(outcome: Outcome) -> Counter[str]:

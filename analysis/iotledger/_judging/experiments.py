@@ -190,8 +190,8 @@ def choose_further_steps(
     may_suffice = candidate.is_limit and not first.measured.is_overloaded
     if first.helps:
         is_too_little = before.passed is False and not is_met
-        has_fired = candidate.is_timer or (candidate.cause and not candidate.is_limit)
-        return (FAR_STEP,) if is_too_little and (has_fired or may_suffice) else ()
+        may_suffice |= candidate.is_timer or candidate.has_fired
+        return (FAR_STEP,) if is_too_little and may_suffice else ()
     if candidate.is_timer:
         is_worse = is_harm(before, first.measured) or is_gain(goal, first.measured, before)
         return (1 / FAR_STEP, 1 / STEP if is_worse else FAR_STEP)
