@@ -28,15 +28,17 @@ def test_the_simulator_has_loaded_the_libraries_of_this_environment():
         }
 
 
+@pytest.mark.parametrize("execution", ["modelled", "real"])
 @pytest.mark.parametrize("name", ["quickstart", "fabric-quickstart"])
-def test_a_quickstart_gives_the_summary_that_debians_libraries_give(name, tmp_path):
+def test_a_quickstart_gives_the_summary_that_debians_libraries_give(name, execution, tmp_path):
+    command = ["-m", "iotledger", "run", name, "--set", f"crypto.execution={execution}"]
     debian = {key: value for key, value in os.environ.items() if key != "LD_LIBRARY_PATH"}
     for out, python, environment in (
         ("newest", [sys.executable, "-W", "default"], None),
         ("debian", ["/usr/bin/python3"], debian),
     ):
         done = subprocess.run(
-            [*python, "-m", "iotledger", "run", name, "--out", out],
+            [*python, *command, "--out", out],
             cwd=tmp_path,
             env=environment,
             capture_output=True,
@@ -47,10 +49,16 @@ def test_a_quickstart_gives_the_summary_that_debians_libraries_give(name, tmp_pa
         assert "deprecated" not in done.stderr.lower() and "future version" not in done.stderr
         assert (tmp_path / out / "report.html").is_file()
 
-    # With real cryptography, another OpenSSL leads to other signatures, which may be a byte longer
-    # or shorter.
     newest, debian = (
         il.Result(tmp_path / out).summary[["quantity", "count", "mean"]]
         for out in ("newest", "debian")
     )
-    pd.testing.assert_frame_equal(newest, debian, rtol=1e-3)
+    if execution == "modelled":
+        pd.testing.assert_frame_equal(newest, debian, rtol=1e-9)
+        return
+    # With real cryptography, another OpenSSL leads to other signatures, which may be a byte longer
+    # or shorter. That moves a short stage or a nearly idle CPU by more than a whole operation.
+    pd.testing.assert_frame_equal(newest[["quantity", "count"]], debian[["quantity", "count"]])
+    is_whole = newest["quantity"].str.endswith((".latency", ".throughput", ".success"))
+    assert is_whole.any()
+    pd.testing.assert_frame_equal(newest[is_whole], debian[is_whole], rtol=1e-3)
