@@ -509,7 +509,8 @@ def test_only_intervals_that_are_shown_are_explained(run, searched, tmp_path, st
     printed, _, _ = run(SERVER, *asked)
 
     report = (tmp_path / "out" / "report.html").read_text("utf-8")
-    assert printed.count("in parentheses") == 2 * has_intervals
+    assert ("(232 to 237 per second; " in printed) == has_intervals
+    assert "in parentheses" not in printed  # the sentence leaves no table to explain
     assert ("In parentheses: the 99 %" in report) == has_intervals
     assert ("Parentheses have the 95 %" in report) == has_intervals
 
