@@ -136,8 +136,14 @@ def test_a_sweep_compares_the_same_run_of_its_first_failing_point(tmp_path, opti
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("qos, require", [(0, "loss < 35%"), (1, "max latency < 21s")])
-def test_the_timers_of_a_reconnection_are_tried(tmp_path, qos, require):
+@pytest.mark.parametrize(
+    "qos, require, best",
+    [
+        (0, "loss < 35%", ["mqtt.qos", "mqtt.maxReconnectDelay"]),
+        (1, "max latency < 21s", ["mqtt.maxReconnectDelay"]),
+    ],
+)
+def test_the_timers_of_a_reconnection_are_tried(tmp_path, qos, require, best):
     """The broker is down for 16 s. Clients retry after 15 and 23 s, or with half the cap 19 s."""
     scenario = {
         "network.fidelity": "message",
@@ -151,8 +157,7 @@ def test_the_timers_of_a_reconnection_are_tried(tmp_path, qos, require):
 
     assert "mqtt.reconnectDelay" in [tried["key"] for tried in advice["experiments"]]
     passing = [tried["key"] for tried in advice["experiments"] if tried["passed"]]
-    # QoS 1 loses nothing at all.
-    assert passing[: 2 - qos] == ["mqtt.qos", "mqtt.maxReconnectDelay"][qos:]
+    assert passing[: len(best)] == best
 
 
 @pytest.mark.long
