@@ -215,7 +215,7 @@ CheckRadioEnergy(const ScenarioPoint& point, LazyNetwork& lazy, OmissionList& om
     }
 }
 
-/// doc/storage.rst
+/// doc/video.rst
 void
 CheckCameras(const ScenarioPoint& point, LazyNetwork& lazy, OmissionList& omissions)
 {

@@ -239,7 +239,7 @@ CheckLedger(const ScenarioPoint& point, OmissionList& omissions)
     }
 }
 
-/// doc/storage.rst
+/// doc/kafka.rst
 void
 CheckQueue(const ScenarioPoint& point, OmissionList& omissions)
 {

@@ -69,21 +69,21 @@ objects:
     setup: hashing and disk times alone
     estimated: true
     note: It has not been compared with a real IPFS node.
-    source: doc/storage.rst
+    source: doc/ipfs.rst
 queue:
   title: the message queue's cost model
   measured:
     setup: socket and TLS times alone
     estimated: true
     note: A request costs a broker no further CPU time. The model has not been compared with a running Kafka cluster.
-    source: doc/storage.rst
+    source: doc/kafka.rst
 streaming:
   title: the streaming server's cost model
   measured:
     setup: socket times alone
     estimated: true
     note: Encoding video takes no time. The model has not been compared with a real RTMP server.
-    source: doc/storage.rst
+    source: doc/video.rst
 platform:
   title: the service platform's cost model
   measured:

@@ -50,7 +50,7 @@ struct PeerContact;
  * Hashing is charged to the environment's process, blocks to its disk. When the node stops or
  * crashes, it forgets what was under way: no callback comes for it.
  *
- * Source: Kubo v0.37, the IPFS node in Go: docs/config.md; doc/storage.rst has the
+ * Source: Kubo v0.37, the IPFS node in Go: docs/config.md; doc/ipfs.rst has the
  * specifications, and says what is left out.
  */
 class ObjectStoreNode : public Application, public Crashable, public MessageTraces
