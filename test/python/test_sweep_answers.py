@@ -311,7 +311,7 @@ def test_trust_names_the_saturated_broker_first_and_no_key_generation(quick):
 
     trust = il.sweep(asked, {DEVICES: [3, 2000], "keyVerification.rate": [20]}).answer.trust
 
-    assert trust.text.startswith("On other servers, the broker is 0.54 to 2.2 times as fast")
+    assert trust.text.startswith("On other servers, the broker was 0.54 to 2.2 times as fast")
     assert "keygen" not in trust.text and len(terminal.trust_lines(trust)) <= 2
 
 

@@ -229,13 +229,13 @@ def _of_other_servers(
     """
     focus = shares.focus
     fast = f"{speeds[0]:.2g} to {speeds[1]:.2g} times as fast"
-    brief = f"Brokers elsewhere are {fast}; see calibrate."
+    brief = f"Brokers elsewhere were {fast}; see calibrate."
     if outside:
         lead = f"{title} is extrapolated to {_some(outside, 1)}."
         versions = [f"{lead} {brief}", f"{lead} See calibrate --broker."]
         return Remark(EXTRAPOLATED, share, versions)
     advice = "measure yours with calibrate --broker mosquitto."
-    versions = [f"On other servers, the broker is {fast}; {advice}", brief]
+    versions = [f"On other servers, the broker was {fast}; {advice}", brief]
     if capacity := shares.broker_capacity:
         ends = _write_range(focus, [capacity * speed for speed in speeds])
         limit = f"On other servers, the broker's limit{focus.place} is {ends}"
