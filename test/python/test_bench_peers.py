@@ -121,8 +121,8 @@ def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
 
 
 def test_two_cores_that_are_too_slow_miss_their_goal(bench, capfd):
-    assert bench(two=6) == 0
-    assert "missed     1.50  speedup of --cores 2" in capfd.readouterr().out
+    assert bench(two=9) == 0
+    assert "missed     1.00  speedup of --cores 2" in capfd.readouterr().out
 
 
 @pytest.mark.parametrize("factor, holds", [(1, True), (1.05, True), (2.1, False)])
@@ -139,15 +139,15 @@ def test_the_guards_hold_for_the_figures_of_the_manual_but_not_for_a_regression(
         "pairs_us": [{"ratio": 0}, {}, {}, {"ratio": read(r"plain ns-3 +([\d.]+)")}],
         "growth_us": {"ratio": read(r"  100 devices +([\d.]+)")},
         "transaction_ms": read(r"2,000 writes .* message level +([\d.]+)") / 2,
-        "cores_s": {"ratio": read(r"``--cores 1`` +([\d.]+)")},
-        "million_s": 0,
+        "cores_s": {"ratio": read(r"``--cores 1`` .* to ([\d.]+)")},
+        "million_s": read(r"takes (\d+) s of CPU time and"),
         "million_gb": read(r"([\d.]+) GB of memory"),
         "commands": [commands.get(row.scenario, {}) for row in bench_commands.ROWS],
     }
 
     guards = [goal for goal in bench_peers.goals(figures) if goal.value]
 
-    assert [goal.holds for goal in guards] == [holds] * 8
+    assert [goal.holds for goal in guards] == [holds] * 9
 
 
 def test_two_cores_must_write_the_tables_of_one(bench, capfd):

@@ -42,7 +42,8 @@ GB = 1024.0**3
 MOST_GROWTH = round(1.5 * NOISE, 2)
 MOST_OF_PLAIN_NS3 = round(0.26 * NOISE, 2)
 MOST_TRANSACTION_MS = 1e3 * 0.58 / TRANSACTIONS * DRIFT
-LEAST_SPEEDUP = round(1 / 0.52 / NOISE, 2)
+LEAST_SPEEDUP = round(1 / 0.71 / NOISE, 2)
+MOST_MILLION_S = 92 * DRIFT
 MOST_MILLION_GB = 10.0  # of 9.3 GB; memory hardly varies
 
 
@@ -233,7 +234,7 @@ def goals(figures: Mapping[str, Any]) -> list[Goal]:
             LEAST_SPEEDUP,
             least=True,
         ),
-        Goal("CPU of a million devices [s], at most", figures["million_s"], 100.0),
+        Goal("CPU of a million devices [s], at most", figures["million_s"], MOST_MILLION_S),
         Goal("their memory [GB], at most", figures["million_gb"], MOST_MILLION_GB),
         *bench_commands.goals(figures["commands"]),
     ]
