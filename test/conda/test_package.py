@@ -8,10 +8,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-import pandas as pd
 import pytest
-
-import iotledger as il
 
 CHANNEL = Path(__file__).resolve().parents[2] / "build-conda"
 
@@ -31,18 +28,18 @@ def prefix(tmp_path_factory):
 @pytest.mark.parametrize("name", ["quickstart", "fabric-quickstart", "wifi-storm"])
 def test_a_scenario_gives_the_summary_that_the_checkout_gives(name, prefix, tmp_path):
     without_checkout = {key: value for key, value in os.environ.items() if key != "PYTHONPATH"}
+    # Another OpenSSL makes other signatures, which may be a byte longer or shorter.
+    openssl = f"{prefix}/lib/libcrypto.so.3 {prefix}/lib/libssl.so.3"
+    same_openssl = {**os.environ, "LD_PRELOAD": openssl}
     installed = ["micromamba", "run", "--prefix", prefix, "iot-ledger"]
     checkout = [sys.executable, "-m", "iotledger"]
     subprocess.run(
         [*installed, "run", name, "--out", "conda"], cwd=tmp_path, env=without_checkout, check=True
     )
-    subprocess.run([*checkout, "run", name, "--out", "checkout"], cwd=tmp_path, check=True)
+    subprocess.run(
+        [*checkout, "run", name, "--out", "checkout"], cwd=tmp_path, env=same_openssl, check=True
+    )
 
     assert (tmp_path / "conda" / "report.html").is_file()
-    # Another OpenSSL makes other signatures, which may be a byte longer or shorter.
-    columns = ["quantity", "count", "mean"]
-    pd.testing.assert_frame_equal(
-        il.Result(tmp_path / "conda").summary[columns],
-        il.Result(tmp_path / "checkout").summary[columns],
-        rtol=1e-3,
-    )
+    summary = (tmp_path / "conda" / "summary.csv").read_text()
+    assert summary == (tmp_path / "checkout" / "summary.csv").read_text()
