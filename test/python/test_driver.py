@@ -360,6 +360,32 @@ def test_a_build_says_what_it_compiles_and_how_long_that_takes(checkout, units, 
     assert checkout.run("build").stderr.splitlines()[-1] == f"iot-ledger: {said}"
 
 
+CRASH = "internal compiler error: in gt_pch_save, at ggc-common.cc:671"
+
+
+@pytest.mark.parametrize(
+    "language, error, failures, calls, code",
+    [
+        ("c++-header", CRASH, 2, 3, 0),
+        ("c++-header", CRASH, 99, 10, 4),
+        ("c++-header", "error: expected a type", 99, 1, 4),
+        ("c++", CRASH, 99, 1, 4),
+    ],
+)
+def test_only_a_crash_in_saving_a_precompiled_header_is_compiled_again(
+    tmp_path, language, error, failures, calls, code
+):
+    script = f"""echo "$3" >>calls
+        [[ $(wc -l <calls) -gt {failures} ]] || {{ echo "{error}" >&2; exit 4; }}"""
+    write_program(tmp_path / "compiler", script)
+    command = [ROOT / "tools/launch-compiler.sh", "./compiler", "-x", language, "my header.h"]
+
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+
+    assert (tmp_path / "calls").read_text() == "my header.h\n" * calls
+    assert (done.returncode, done.stderr) == (code, f"{error}\n" if code else "")
+
+
 def test_the_times_of_a_build_are_those_of_the_manual():
     script = (ROOT / "tools" / "build-times.sh").read_text()
     manual = (ROOT / "doc" / "install.rst").read_text()
