@@ -32,12 +32,7 @@ fuzz() { # fuzz NAME SECONDS
     local given=$root/test/fuzz/$name dictionary=$root/test/fuzz/${1%%-*}.dict
     mkdir -p "$work/found" "$work/seeds"
     case $name in
-    scenario)
-        # Reading a scenario describes each of its nodes. Under the sanitizers, a million take longer than the timeout.
-        cp -r -- "$root/scenarios/." "$work/seeds"
-        sed -i 's/devices: 1000000$/devices: 1000/' "$work/seeds/million-devices.yaml"
-        seeds=("$given-seeds" "$work/seeds")
-        ;;
+    scenario) seeds=("$given-seeds" "$root/scenarios") ;;
     file) seeds=("$given-seeds" "$root/profiles") longest=10000 ;;
     message) seeds=("$work/seeds" "$root/test/fabric") longest=70000 ;; # a block
     *) seeds=("$work/seeds") ;;

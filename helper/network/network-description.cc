@@ -51,7 +51,7 @@ class NodeResolver
           m_plan(plan),
           m_hosts(m_network.hosts),
           m_cells(plan.GetCells()),
-          m_fidelities(m_network.links),
+          m_linkEntries(m_network.links),
           m_links(point, 0),
           m_nats(point)
     {
@@ -59,6 +59,15 @@ class NodeResolver
         {
             m_sites = NodeIndex(m_network.sites);
         }
+    }
+
+    /// @return whether the nodes of a set that have the same broker have the same traits.
+    bool DifferOnlyInBroker(const NodeSet& set) const
+    {
+        const auto& stem = set.names.stem;
+        return set.access.empty() && !m_sites.MaySelectByNumber(stem) &&
+               !m_hosts.MaySelectByNumber(stem) && !m_cells.MaySelectByNumber(stem) &&
+               !m_linkEntries.MaySelectByNumber(stem);
     }
 
     /// @param index of the node in @p set
@@ -109,7 +118,7 @@ class NodeResolver
                                       m_point.GetTime(keys + "delay"),
                                       m_point.GetNumber(keys + "loss")});
         link.hasPackets =
-            HasPackets(m_network.links, m_fidelities, m_point.GetText("network.fidelity"), name);
+            HasPackets(m_network.links, m_linkEntries, m_point.GetText("network.fidelity"), name);
         return link;
     }
 
@@ -119,7 +128,7 @@ class NodeResolver
     NodeIndex m_sites; //!< empty if the topology has none
     NodeIndex m_hosts;
     NodeIndex m_cells;
-    NodeIndex m_fidelities; //!< of the entries of `network.links`
+    NodeIndex m_linkEntries; //!< of `network.links`
     AccessLinks m_links;
     LinkNats m_nats;
 };
@@ -238,10 +247,7 @@ NetworkDescription::GroupNodes(const ScenarioPoint& point)
     for (const auto& set : m_plan.GetSets())
     {
         std::map<NodeTraits, uint32_t> groups; // places in m_groups
-        auto& places = m_places.emplace_back();
-        places.reserve(set.names.count);
-        for (uint64_t index = 0; index < set.names.count; ++index)
-        {
+        const auto findGroup = [&](uint64_t index) {
             const auto [group, isNew] = groups.try_emplace(resolver.FindTraits(set, index),
                                                            static_cast<uint32_t>(m_groups.size()));
             const auto& [traits, place] = *group;
@@ -249,8 +255,27 @@ NetworkDescription::GroupNodes(const ScenarioPoint& point)
             {
                 m_groups.push_back(resolver.Describe(set, traits, set.names.Get(index)));
             }
-            AddNodeNumber(m_groups[place], set.names.first + index);
-            places.push_back(place);
+            return place;
+        };
+        const bool brokerDecides = resolver.DifferOnlyInBroker(set);
+        std::vector<std::optional<uint32_t>> lastGroups; // without a broker, then of each broker
+        auto& places = m_places.emplace_back();
+        places.reserve(set.names.count);
+        for (uint64_t index = 0; index < set.names.count; ++index)
+        {
+            const auto broker = set.findBroker ? set.findBroker(index) : std::nullopt;
+            const std::size_t slot = broker ? *broker + 1 : 0;
+            if (slot >= lastGroups.size())
+            {
+                lastGroups.resize(slot + 1);
+            }
+            auto& place = lastGroups[slot];
+            if (!place || !brokerDecides)
+            {
+                place = findGroup(index);
+            }
+            AddNodeNumber(m_groups[*place], set.names.first + index);
+            places.push_back(*place);
         }
     }
 }

@@ -46,7 +46,8 @@ MatchesGlob(const std::string& glob, const std::string& name)
            memcmp(name.data() + name.size() - tail, glob.data() + star + 1, tail) == 0;
 }
 
-/// @return the pattern of the numbers of a role's nodes. Compiling one takes far longer than a match.
+/// @return the pattern of the numbers of a role's nodes. Compiling one takes far longer than a
+/// match.
 const TextPattern&
 GetNumberPattern(const NodeRole& role)
 {
@@ -177,6 +178,12 @@ NodeIndex::Add(const NodeSelection& selection)
         const auto beginning = glob.substr(0, glob.find_first_of(WILDCARDS));
         m_globs[beginning].push_back({glob, m_count});
         m_lengths.insert(beginning.size());
+        const auto stem = beginning.substr(0, beginning.find_first_of("0123456789"));
+        const auto rest = glob.substr(stem.size());
+        if (!rest.empty() && rest != "*" && rest != "[1-9]*") // these match no number, or all
+        {
+            m_numberedStems.insert(stem);
+        }
     }
     ++m_count;
 }
@@ -215,6 +222,19 @@ NodeIndex::FindFirst(const std::string& node) const
 {
     const auto found = Find(node);
     return found.empty() ? std::nullopt : std::optional(found.front());
+}
+
+bool
+NodeIndex::MaySelectByNumber(const std::string& stem) const
+{
+    for (std::size_t length = 0; length <= stem.size(); ++length)
+    {
+        if (m_numberedStems.count(stem.substr(0, length)) > 0)
+        {
+            return true;
+        }
+    }
+    return false;
 }
 
 uint64_t

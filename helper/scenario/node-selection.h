@@ -90,6 +90,10 @@ class NodeIndex
     /// @return the number of the first selection that matches; nothing if none does.
     std::optional<std::size_t> FindFirst(const std::string& node) const;
 
+    /// @return whether nodes that differ only in their numbers may match different selections. If
+    /// not, Find gives the same for all of them. @param stem what stands before their numbers
+    bool MaySelectByNumber(const std::string& stem) const;
+
     /// @return how many globs have been held against names so far.
     uint64_t GetComparisons() const;
 
@@ -104,6 +108,9 @@ class NodeIndex
     std::set<std::size_t> m_lengths;                            //!< of these beginnings
     std::size_t m_count{0};                                     //!< of selections
     mutable uint64_t m_comparisons{0};
+
+    /// Of each glob that may look at a number, what stands before its first digit or wildcard.
+    std::set<std::string> m_numberedStems;
 };
 
 } // namespace iotledger

@@ -58,6 +58,21 @@ TEST(NetworkDescription, AnEntryOfLinksTakesItsNodesOutOfTheirGroup)
     EXPECT_EQ(names, (std::vector<std::string>{"broker", "device[1-3,5-8,10]", "device[4,9]"}));
 }
 
+TEST(NetworkDescription, AHostASiteOrACellTakesItsNodesOutOfTheirGroup)
+{
+    for (const std::string entry :
+         {"hosts: { slow: { nodes: '*4', speed: 0.5 } }",
+          "network: { topology: { type: sites, delays: 1ms,\n"
+          "  sites: [{ name: far, nodes: device4 }, { name: near, nodes: '*' }] } }",
+          "wifi: { home: { nodes: 'device[4]' } }"})
+    {
+        const auto names = ListDescribedNames(entry + "\nkeyVerification: { devices: 10 }");
+
+        EXPECT_EQ(names, (std::vector<std::string>{"broker", "device[1-3,5-10]", "device4"}))
+            << entry;
+    }
+}
+
 TEST(NetworkDescription, FindsNoNodeThatTheScenarioLacks)
 {
     const auto scenario = Scenario::Parse("traffic: { publishers: [{ count: 2 }, { name: hot }] }");

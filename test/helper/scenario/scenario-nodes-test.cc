@@ -7,6 +7,8 @@
 #include "scenario-test-support.h"
 
 #include <fnmatch.h>
+#include <set>
+#include <string>
 #include <vector>
 
 using namespace ns3;
@@ -48,6 +50,41 @@ TEST(NodeIndex, FindsWhatMatchingOneByOneFinds)
             }
         }
         EXPECT_EQ(index.Find(node), expected) << node;
+    }
+}
+
+TEST(NodeIndex, KnowsWhetherTheNumberOfANodeMayMatter)
+{
+    const std::vector<std::string> blind{"*",
+                                         "dev*",
+                                         "device",
+                                         "device*",
+                                         "device[1-9]*",
+                                         "peer1*"};
+    const std::vector<std::string> selective{"device7",
+                                             "device1*",
+                                             "device?",
+                                             "device[2-9]*",
+                                             "device[1-9]",
+                                             "device*0",
+                                             "dev*5",
+                                             "*3",
+                                             "device\\4"};
+    for (const auto& globs : {blind, selective})
+    {
+        for (const auto& glob : globs)
+        {
+            NodeIndex index;
+            index.Add(NodeSelection({glob}));
+            std::set<bool> matches;
+            for (uint32_t number = 1; number <= 120; ++number)
+            {
+                const auto name = "device" + std::to_string(number);
+                matches.insert(fnmatch(glob.c_str(), name.c_str(), 0) == 0);
+            }
+
+            EXPECT_EQ(index.MaySelectByNumber("device"), matches.size() == 2) << glob;
+        }
     }
 }
 
