@@ -87,10 +87,7 @@ void
 MqttSharedGroups::Remove(uint32_t index, uint32_t subscriber)
 {
     Group& group = *m_groups.GetAt(index);
-    group.members.erase(
-        std::find_if(group.members.begin(), group.members.end(), [&](const Member& member) {
-            return member.subscriber == subscriber;
-        }));
+    group.members.remove_if([&](const Member& member) { return member.subscriber == subscriber; });
     --m_subscriptions;
     if (group.members.empty())
     {

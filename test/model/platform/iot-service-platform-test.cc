@@ -472,7 +472,8 @@ TEST_F(IotServicePlatformTest, RecordsAreValidatedBeforeTheyAreStored)
     const PlatformRequest noArguments{ID, TIME, Service(), "GET", std::nullopt};
     EXPECT_EQ(Call({"service_broker:Request", noArguments.ToJson()}),
               "error: request arguments cannot be null in request definition");
-    const PlatformRequest noTime{ID, "0001-01-01T00:00:00Z", Service(), "GET", {{}}};
+    const std::vector<std::string> empty;
+    const PlatformRequest noTime{ID, "0001-01-01T00:00:00Z", Service(), "GET", empty};
     EXPECT_EQ(Call({"service_broker:Request", noTime.ToJson()}),
               "error: missing request time in request definition");
     EXPECT_EQ(Call({"service_broker:Request", "{"}), "error: unexpected end of JSON input");
