@@ -4,7 +4,11 @@
 
 # One folder, two builds: inside an ns-3 source tree (as contrib/iot-ledger) ns-3's build_lib is
 # there and builds the module; anywhere else the project builds itself against an installed ns-3.
-cmake_minimum_required(VERSION 3.20)
+if(COMMAND build_lib)
+  cmake_minimum_required(VERSION 3.20) # a tree chooses its own CMake, compiler and C++ standard
+else()
+  cmake_minimum_required(VERSION 4.4)
+endif()
 
 include(cmake/sources.cmake)
 

@@ -24,10 +24,6 @@ add_compile_options(
   "-fsanitize-blacklist=${CMAKE_BINARY_DIR}/ignored.txt" # ccache 4.7 reads the file only by this older name
   "-fsanitize-coverage-ignorelist=${CMAKE_BINARY_DIR}/ignored.txt"
 )
-if(CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15) # these releases compile this check in, and then leave it switched off
-  add_compile_options(-fsanitize-address-use-after-return=never)
-endif()
-add_compile_options(-fsanitize-address-use-odr-indicator) # a program from GCC has its own copies of a library's globals
 
 # Gives the options for the units of a component and level (unity.cmake). Optimising doubles the time to compile, and
 # pays only for the event loop, the hosts and the transports, in which the tests spend their time.

@@ -32,6 +32,13 @@ link_tree() { # link_tree NS3 TREE
     done
 }
 
+# ns-3 takes the first python3 on PATH. The compiler and CMake stay the same.
+put_python_first() {
+    mkdir -p "$contrib/bin"
+    ln -sf -- "$python" "$contrib/bin/python3"
+    PATH=$contrib/bin:$PATH
+}
+
 # Configures, if need be, and builds all.
 build_tree() { # build_tree COMPILER_FLAGS [CMAKE_OPTION]...
     if ! is_configured "$PWD" "$PWD/cmake-cache"; then
@@ -54,8 +61,9 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
     if [[ -z $ns3 ]]; then
         fetch_ns3 || return 1
         ns3=$(dirname -- "$(compgen -G "$contrib/source/ns3-*/ns-3.*/test.py")") || return 1
-        # As ns-3.46 is; the other builds are in C++17 and 20. ns-3.37 itself knows C++17 only.
-        options+=(-DIOT_LEDGER_CXX_STANDARD=23 -DNS3_WARNINGS_AS_ERRORS=ON)
+        # ns-3.37 does not compile with GCC 16, so this tree has Debian's compiler and CMake, and C++17.
+        local PATH=/usr/bin:$PATH
+        options+=(-DNS3_WARNINGS_AS_ERRORS=ON)
         # The other builds run all other tests with this release of ns-3.
         options+=(-DIOT_LEDGER_TESTS=test/contrib/)
         limit=20m
@@ -72,7 +80,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
     (
         cd "$tree" || exit 1
         leave_conda
-        PATH=/usr/bin:$PATH # ns-3 takes the first python3 there is
+        put_python_first
         build_tree "$flags" "${options[@]}" || exit 1
         local status=0
         # In the user's ns-3, warnings are no errors: a newer one may deprecate what the module uses.
@@ -97,7 +105,7 @@ test_contrib_syntax() { # test_contrib_syntax REPORT (without .xml) NS3
     (
         cd "$tree" || exit 1
         leave_conda
-        PATH=/usr/bin:$PATH
+        put_python_first
         is_configured "$PWD" "$PWD/cmake-cache" || rm -rf -- cmake-cache build
         {
             # The debug profile has assertions, logging, and warnings as errors.

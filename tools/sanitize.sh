@@ -7,7 +7,7 @@
 # shellcheck shell=bash disable=SC2154
 
 sanitized=$root/build-sanitize
-sanitize_packages=(clang libclang-rt-dev)
+sanitize_packages=(clang-22 libclang-rt-22-dev)
 # Keeping little of each allocation's history doubles the speed. To see all of it: ASAN_OPTIONS=''
 export ASAN_OPTIONS=${ASAN_OPTIONS-malloc_context_size=2:quarantine_size_mb=32}
 # The last two alter messages of whole runs.
@@ -16,9 +16,8 @@ fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft bft 
 # shellcheck disable=SC2034 # build_targets reads the variables
 build_sanitized() { # build_sanitized TARGET...
     local plain=$build build=$sanitized # the plain build has compiled the tests
-    # In C++20, as ns-3.41 is; the plain build is in C++17, that in an ns-3 tree in C++23.
-    local cmake_options=(-DCMAKE_BUILD_TYPE=Sanitize -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++
-        -DCMAKE_CXX_STANDARD=20 "-DIOT_LEDGER_TESTS_FROM=$plain")
+    local cmake_options=(-DCMAKE_BUILD_TYPE=Sanitize -DCMAKE_C_COMPILER=clang-22 -DCMAKE_CXX_COMPILER=clang++-22
+        "-DIOT_LEDGER_TESTS_FROM=$plain")
     local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang is faster with huge pages
     set_up "${sanitize_packages[@]}"
     # A folder that was configured without this option is configured again.

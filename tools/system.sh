@@ -11,6 +11,8 @@ source "$root/tools/progress.sh"
 
 oldest_ns3=3.37
 oldest_python=3.11
+oldest_gcc=16 # as in cmake/standalone.cmake, which also accepts Clang
+oldest_cmake=4.4
 
 # What the Python package needs to answer. The plots of a run use only Matplotlib's font.
 answer_packages=(
@@ -93,6 +95,24 @@ require_package() { # require_package NAME OLDEST PACKAGE
     require_version "$1" "$2" "$version"
 }
 
+# Ends the driver unless the program on PATH is new enough, or else the package that would provide it.
+require_tool() { # require_tool NAME OLDEST PACKAGE COMMAND_FOR_THE_VERSION...
+    local version
+    if command -v "$4" >/dev/null; then
+        version=$("${@:4}" | sed -En '1s/^[^0-9]*([0-9]+(\.[0-9]+)*).*/\1/p')
+        require_version "$1" "$2" "$version"
+    else
+        require_package "$1" "$2" "$3"
+    fi
+}
+
+# Ends the driver unless the system has, or can install, what compiles the simulator.
+require_build_tools() {
+    require_package ns-3 "$oldest_ns3" libns3-dev
+    require_tool GCC "$oldest_gcc" g++ "${CXX:-c++}" -dumpversion
+    require_tool CMake "$oldest_cmake" cmake cmake --version
+}
+
 # Ends the driver unless the system has, or can install, a Python that runs the commands.
 require_python() {
     local version
@@ -122,7 +142,7 @@ set_up() { # set_up PACKAGE...
     mapfile -t missing < <(list_missing "$@")
     [[ ${#missing[@]} -gt 0 ]] || return 0
 
-    [[ " $* " != *" libns3-dev "* ]] || require_package ns-3 "$oldest_ns3" libns3-dev
+    [[ " $* " != *" libns3-dev "* ]] || require_build_tools
     can_install || die 1 "install as root: apt-get install ${missing[*]}"
     [[ $EUID -eq 0 ]] || echo "iot-ledger: sudo is needed to install ${missing[*]}" >&2
     update_package_lists # sudo asks for the password here, where no progress line covers its prompt

@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The Dockerfile and the README's commands work in a minimal Debian that debootstrap makes.
 
-Both get the latest commit, and a copy of this machine's compiler cache. ccache uses an entry only
-if the compiler and all headers are the same, so a missing package still shows.
+Both get the latest commit, and compile it with the tools of tools/container-toolchain.sh.
 """
 
 import json
@@ -20,6 +19,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 IMAGE = "debian:12-slim"
+MICROMAMBA_IMAGE = "mambaorg/micromamba:2"  # this machine's micromamba stands in for it
 SUITE = "bookworm"
 BASELINE = os.environ.get("IOT_LEDGER_BASELINE")  # a commit whose first command is timed too
 # The mounts exist only in the namespace of one command, so deleting a system cannot reach them.
@@ -46,12 +46,6 @@ def execute(system, script, variables=()):
     return log.read_text()
 
 
-def copy_compiler_cache(home):
-    cache = Path(subprocess.check_output(["ccache", "--get-config=cache_dir"], text=True).strip())
-    if cache.is_dir():
-        shutil.copytree(cache, home / ".cache" / "ccache", ignore=shutil.ignore_patterns("*tmp*"))
-
-
 def clone(folder):
     subprocess.run(["git", "clone", "--quiet", "--no-hardlinks", ROOT, folder], check=True)
 
@@ -65,6 +59,8 @@ def minimal_debian(tmp_path_factory):
     subprocess.run(["debootstrap", "--variant=minbase", SUITE, system, mirror], check=True)
     # As in Debian's image: no package lists, no services, and no waiting for the disk.
     shutil.copy("/etc/hosts", system / "etc")
+    certificates = "usr/local/share/ca-certificates"  # that this machine trusts, such as a proxy's
+    shutil.copytree(Path("/", certificates), system / certificates, dirs_exist_ok=True)
     execute(
         system,
         """rm -r /var/lib/apt/lists/*
@@ -89,10 +85,15 @@ def system(minimal_debian, tmp_path):
 
 
 def add_user_with_clone(system):
+    """Also give the system the compiler and the CMake that the README asks for."""
+    shutil.copy(shutil.which("micromamba"), system / "usr/local/bin")
+    shutil.copy(ROOT / "tools/container-toolchain.sh", system / "root")
     execute(
         system,
         """apt-get update
-        apt-get install --yes --no-install-recommends sudo
+        apt-get install --yes --no-install-recommends ca-certificates sudo
+        /root/container-toolchain.sh
+        rm /usr/local/bin/micromamba
         useradd --create-home --shell /bin/bash user
         echo 'user ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/user""",
     )
@@ -112,7 +113,6 @@ def read_commands():
 
 def test_the_commands_of_the_readme_work_for_a_user_with_sudo(system):
     add_user_with_clone(system)
-    copy_compiler_cache(system / "home/user")
     commands = read_commands()
 
     first = execute_as_user(system, commands[0])
@@ -149,7 +149,6 @@ if BASELINE:
 
 
 def test_the_steps_of_the_dockerfile_give_a_program_that_any_user_can_run(system):
-    copy_compiler_cache(system / "root")
     variables = []
     folder = "/"
     for step in re.findall(r"(?m)^[^#\n].*", (ROOT / "Dockerfile").read_text()):
@@ -160,6 +159,8 @@ def test_the_steps_of_the_dockerfile_give_a_program_that_any_user_can_run(system
             execute(system, f"cd {folder}; {argument}", variables)
         elif instruction == "COPY" and argument.startswith(". /"):
             clone(system / argument.removeprefix(". /"))
+        elif instruction == "COPY" and argument.startswith(f"--from={MICROMAMBA_IMAGE} "):
+            shutil.copy(shutil.which("micromamba"), system / argument.split()[-1].lstrip("/"))
         elif instruction == "ENV":
             variables.append(argument)
         elif instruction == "WORKDIR":

@@ -13,7 +13,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 OPTIONS = [
-    "-DCMAKE_CXX_COMPILER=clang++",
+    "-DCMAKE_CXX_COMPILER=clang++-22",
     "-DCMAKE_CXX_FLAGS=-stdlib=libc++",
     "-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON",
     "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON",

@@ -41,9 +41,15 @@ class Checkout:
         shutil.copy(ROOT / "iot-ledger", folder)
         for name in ("CITATION.cff", "analysis", "scenarios", "tools"):
             (folder / name).symlink_to(ROOT / name)
-        for name in ("apt-get", "cmake", "ninja"):
+        for name in ("apt-get", "ninja"):
             self.replace(name, f'echo {name} "$@" >>calls')
         self.replace("sudo", 'env "$@"')
+        self.offer_tools("16", "4.4.0")
+
+    def offer_tools(self, gcc, cmake):
+        self.replace("c++", f"echo {gcc}")
+        version = f"[[ $1 != --version ]] || exec echo cmake version {cmake}"
+        self.replace("cmake", f'{version}\necho cmake "$@" >>calls')
 
     def replace(self, name, script):
         write_program(self.folder / "bin" / name, script)
@@ -122,6 +128,21 @@ def test_an_old_system_is_refused_before_anything_is_installed(
     assert done.returncode == 1
     assert re.match(f"iot-ledger: {reason}", done.stderr)
     assert done.stderr.count("docker build") == 1
+    assert not re.search("install|cmake", checkout.calls.read_text())
+
+
+@pytest.mark.parametrize(
+    "gcc, cmake, reason",
+    [("12", "4.4.4", "GCC 16 or later .* 12"), ("16.2.0", "3.25.1", "CMake 4.4 or later .* 3.25.1")],
+)
+def test_old_tools_are_refused_before_anything_is_installed(checkout, gcc, cmake, reason):
+    checkout.offer("3.37-2", "3.11.2")
+    checkout.offer_tools(gcc, cmake)
+
+    done = checkout.run("run", "quickstart")
+
+    assert done.returncode == 1
+    assert re.match(f"iot-ledger: {reason}", done.stderr)
     assert not re.search("install|cmake", checkout.calls.read_text())
 
 

@@ -18,10 +18,10 @@ outputs:
       url: ${{ env.get("NS3_URL", default="https://www.nsnam.org/releases/ns-allinone-3.37.tar.bz2") }}
       sha256: dfa5ca1994ff3dbe1d4b23cef54e05e6079f5707a2ed6055f717bdd5b458c38d # of Debian's ns3_3.37.orig.tar.bz2
     build:
-      number: 1 # raise it with each change of this package: `package --conda` keeps one that it has built
+      number: 2 # raise it with each change of this package: `package --conda` keeps one that it has built
       script:
-        # This header uses std::uint8_t, but does not include <cstdint>; GCC 14 rejects that.
-        - sed -i 's/^#include <variant>/#include <cstdint>\n&/' ns-${{ ns3 }}/src/wifi/model/sta-wifi-mac.h
+        # Several headers use uint8_t, but do not include <cstdint>; GCC 16 rejects that.
+        - find ns-${{ ns3 }}/src -name '*.h' -exec sed -i '1i \#include <cstdint>' {} +
         - >-
           cmake $CMAKE_ARGS -G Ninja -S ns-${{ ns3 }} -B built -DCMAKE_BUILD_TYPE=release
           "-DNS3_ENABLED_MODULES=internet;point-to-point;wifi" -DNS3_{EMU,GSL,GTK3,SQLITE,TAP,VISUALIZER,WARNINGS}=OFF
@@ -32,7 +32,7 @@ outputs:
         - ${{ compiler("c") }}
         - ${{ compiler("cxx") }}
         - ${{ stdlib("c") }}
-        - cmake 3.*
+        - cmake 4.4.*
         - ninja
         - pkg-config
     about:
@@ -58,7 +58,7 @@ outputs:
         - ${{ compiler("cxx") }}
         # posix_spawn_file_actions_addchdir_np needs glibc 2.29, and conda-forge has none between 2.28 and 2.34.
         - sysroot_${{ target_platform }} 2.34.*
-        - cmake 3.*
+        - cmake 4.4.*
         - ninja
         - pkg-config
       host:
