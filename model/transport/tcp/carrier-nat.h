@@ -109,7 +109,7 @@ class CarrierNat
         std::vector<Outage> outages; //!< in order
     };
 
-    static inline std::vector<std::unique_ptr<CarrierNat>> g_nats; //!< by node
+    static std::vector<std::unique_ptr<CarrierNat>> g_nats; //!< by node
 
     Time m_timeout;
     Action m_action;
@@ -117,6 +117,8 @@ class CarrierNat
     std::map<uint32_t, Peer> m_peers;
     const NatPackets* m_switch{nullptr}; //!< where the NAT is; null until the node sends a packet
 };
+
+inline std::vector<std::unique_ptr<CarrierNat>> CarrierNat::g_nats; // it needs the complete class
 
 } // namespace iotledger
 } // namespace ns3
