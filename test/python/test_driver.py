@@ -133,7 +133,10 @@ def test_an_old_system_is_refused_before_anything_is_installed(
 
 @pytest.mark.parametrize(
     "gcc, cmake, reason",
-    [("12", "4.4.4", "GCC 16 or later .* 12"), ("16.2.0", "3.25.1", "CMake 4.4 or later .* 3.25.1")],
+    [
+        ("12", "4.4.4", "GCC 16 or later .* 12"),
+        ("16.2.0", "3.25.1", "CMake 4.4 or later .* 3.25.1"),
+    ],
 )
 def test_old_tools_are_refused_before_anything_is_installed(checkout, gcc, cmake, reason):
     checkout.offer("3.37-2", "3.11.2")
