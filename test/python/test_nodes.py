@@ -259,6 +259,14 @@ def test_power_saving_and_traffic_cycles_are_resolved():
     assert wired[["link_profile", "nat_timeout_s", "sleep_after_s"]].isna().all()
 
 
+def test_a_cell_takes_its_station_out_of_the_group():
+    scenario = {"wifi": {"home": {"nodes": "device4"}}, "keyVerification": {"devices": 10}}
+
+    names = il.Scenario.of(scenario).nodes["names"]
+
+    assert list(names) == ["broker", "device[1-3,5-10]", "device4"]
+
+
 def test_nodes_that_take_turns_do_not_get_a_row_each():
     nodes = il.Scenario.parse(
         """

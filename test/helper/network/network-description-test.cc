@@ -58,13 +58,12 @@ TEST(NetworkDescription, AnEntryOfLinksTakesItsNodesOutOfTheirGroup)
     EXPECT_EQ(names, (std::vector<std::string>{"broker", "device[1-3,5-8,10]", "device[4,9]"}));
 }
 
-TEST(NetworkDescription, AHostASiteOrACellTakesItsNodesOutOfTheirGroup)
+TEST(NetworkDescription, AHostOrASiteTakesItsNodesOutOfTheirGroup)
 {
     for (const std::string entry :
          {"hosts: { slow: { nodes: '*4', speed: 0.5 } }",
           "network: { topology: { type: sites, delays: 1ms,\n"
-          "  sites: [{ name: far, nodes: device4 }, { name: near, nodes: '*' }] } }",
-          "wifi: { home: { nodes: 'device[4]' } }"})
+          "  sites: [{ name: far, nodes: device4 }, { name: near, nodes: '*' }] } }"})
     {
         const auto names = ListDescribedNames(entry + "\nkeyVerification: { devices: 10 }");
 
