@@ -2,7 +2,8 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 
-# cpack runs this on the staged files: a Debian package has a copyright file and a changelog, and no byte code.
+# cpack runs this on the staged files: a Debian package has a copyright file, a changelog and a preinst script, and no
+# byte code.
 set(sources "${CMAKE_CURRENT_LIST_DIR}/../..")
 set(staged "${CPACK_TEMPORARY_DIRECTORY}${CPACK_PACKAGING_INSTALL_PREFIX}")
 set(documents "${staged}/share/doc/iot-ledger")
@@ -28,3 +29,14 @@ execute_process(COMMAND gzip -9n "${documents}/changelog" COMMAND_ERROR_IS_FATAL
 file(CHMOD "${documents}/copyright" "${documents}/changelog.gz"
      PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ WORLD_READ
 )
+
+# The symbol versions of libstdc++ that the libraries need.
+set(symbol_versions "")
+file(GLOB_RECURSE libraries "${staged}/*.so")
+foreach(library IN LISTS libraries)
+  file(STRINGS "${library}" needed REGEX "^(GLIBCXX|CXXABI)_[0-9.]+$")
+  list(APPEND symbol_versions ${needed})
+endforeach()
+list(REMOVE_DUPLICATES symbol_versions)
+list(JOIN symbol_versions " " symbol_versions)
+configure_file("${CMAKE_CURRENT_LIST_DIR}/preinst.in" "${CPACK_IOT_LEDGER_PREINST}" @ONLY)

@@ -77,6 +77,26 @@ def test_below_a_prefix(prefix, tmp_path):
     check_program(prefix / "bin" / "iot-ledger", tmp_path)
 
 
+def check_preinst(package, system):
+    """It refuses the package exactly if the dynamic linker misses something in libstdc++."""
+    run("dpkg-deb", "--control", package, system / "DEBIAN", cwd=system)
+    (module,) = system.glob("usr/lib/**/_core.*.so")
+    ldconfig = system / "DEBIAN" / "ldconfig"
+    of_compiler = run("c++", "-print-file-name=libstdc++.so.6", cwd=system).strip()
+    for library in (of_compiler, "/usr/lib/x86_64-linux-gnu/libstdc++.so.6"):
+        ldconfig.write_text(f"#!/bin/sh\necho '\tlibstdc++.so.6 (libc6,x86-64) => {library}'\n")
+        ldconfig.chmod(0o755)
+        variables = {"PATH": f"{ldconfig.parent}:/usr/bin", "LD_PRELOAD": library}
+        linker = subprocess.run(["ldd", module], env=variables, capture_output=True, text=True)
+        is_missing = "not found" in linker.stdout + linker.stderr
+
+        command = [system / "DEBIAN" / "preinst", "install"]
+        done = subprocess.run(command, env=variables, capture_output=True, text=True)
+
+        assert done.returncode == int(is_missing)
+        assert (f"which {library} lacks" in done.stderr) == is_missing
+
+
 def test_as_a_debian_package(tmp_path):
     run(
         DRIVER,
@@ -90,6 +110,7 @@ def test_as_a_debian_package(tmp_path):
     run("dpkg-deb", "--extract", package, tmp_path / "system", cwd=tmp_path)
 
     check_program(tmp_path / "system" / "usr" / "bin" / "iot-ledger", tmp_path)
+    check_preinst(package, tmp_path / "system")
     assert "libns3." in run("dpkg-deb", "--field", package, "Depends", cwd=tmp_path)
     assert (
         run("dpkg-deb", "--field", package, "Maintainer", cwd=tmp_path)
