@@ -11,7 +11,8 @@ source "$root/tools/progress.sh"
 
 oldest_ns3=3.37
 oldest_python=3.11
-oldest_gcc=16 # as in cmake/standalone.cmake, which also accepts Clang
+oldest_gcc=16 # CMake checks these three too, but only after the packages are installed
+oldest_clang=22
 oldest_cmake=4.4
 
 # What the Python package needs to answer. The plots of a run use only Matplotlib's font.
@@ -108,8 +109,14 @@ require_tool() { # require_tool NAME OLDEST PACKAGE COMMAND_FOR_THE_VERSION...
 
 # Ends the driver unless the system has, or can install, what compiles the simulator.
 require_build_tools() {
+    local compiler
+    read -ra compiler <<<"${CXX:-c++}" # as for CMake, it may have arguments
     require_package ns-3 "$oldest_ns3" libns3-dev
-    require_tool GCC "$oldest_gcc" g++ "${CXX:-c++}" -dumpversion
+    if [[ $("${compiler[@]}" --version 2>/dev/null) == *clang* ]]; then
+        require_tool Clang "$oldest_clang" clang "${compiler[@]}" -dumpversion
+    else
+        require_tool GCC "$oldest_gcc" g++ "${compiler[@]}" -dumpversion
+    fi
     require_tool CMake "$oldest_cmake" cmake cmake --version
 }
 

@@ -149,6 +149,19 @@ def test_old_tools_are_refused_before_anything_is_installed(checkout, gcc, cmake
     assert not re.search("install|cmake", checkout.calls.read_text())
 
 
+@pytest.mark.parametrize("variable", ["clang++", "clang++ -stdlib=libstdc++"])
+@pytest.mark.parametrize("version, is_refused", [("19.1.7", True), ("22.1.0", False)])
+def test_clang_has_its_own_oldest_version(checkout, variable, version, is_refused):
+    checkout.offer("3.37-2", "3.11.2")
+    banner = f"[[ $* != *--version ]] || exec echo Debian clang version {version}"
+    checkout.replace("clang++", f"{banner}\necho {version}")
+
+    done = checkout.run("setup", CXX=variable)
+
+    assert done.stderr.startswith("iot-ledger: Clang 22 or later is needed") == is_refused
+    assert ("install" in checkout.calls.read_text()) != is_refused
+
+
 def test_macos_gets_the_command_that_works_there(checkout):
     checkout.replace("uname", "echo Darwin")
 
