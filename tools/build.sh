@@ -54,7 +54,10 @@ build_targets() ( # build_targets TARGET...
     fi
     {
         flock 9 # two commands started together build once
-        is_configured "$root" "$build" || configure --fresh
+        if ! is_configured "$root" "$build"; then
+            ! has_apt || require_build_tools # set_up checks them only if a package is missing
+            configure --fresh
+        fi
         ! has_missed_gtest "$@" || configure
         # A plan cannot be made when, say, a library that was there is gone: look for it anew.
         if ! plan=$(ninja -C "$build" -n "$@" 2>&1); then

@@ -4,7 +4,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 
 # Makes conda-forge's GCC and CMake the defaults of a Debian 12, whose own are too old. This needs root and micromamba.
-# Every program of the system then uses that GCC's C++ library, so it is meant for containers, such as the Dockerfile's.
+# Every program of the system then uses that GCC's C++ library, so it suits containers, such as the Dockerfile's.
 set -euo pipefail
 
 prefix=/opt/toolchain

@@ -47,7 +47,7 @@ refuse_system() { # refuse_system REASON
     die 1 "$1. Nothing was installed. Use a container:
   docker build --tag iot-ledger $(printf %q "$root")
   docker run --rm --user \"\$(id -u):\$(id -g)\" --volume \"\$PWD:/work\" iot-ledger run quickstart
-doc/install.rst has the other ways: conda, and your own ns-3 source tree."
+doc/install.rst has the other ways: a newer GCC and CMake, conda, and your own ns-3 source tree."
 }
 
 require_version() { # require_version NAME OLDEST FOUND
@@ -107,11 +107,11 @@ require_tool() { # require_tool NAME OLDEST PACKAGE COMMAND_FOR_THE_VERSION...
     fi
 }
 
-# Ends the driver unless the system has, or can install, what compiles the simulator.
+# Ends the driver unless the system has, or can install, a compiler and a CMake that are new enough.
 require_build_tools() {
     local compiler
     read -ra compiler <<<"${CXX:-c++}" # as for CMake, it may have arguments
-    require_package ns-3 "$oldest_ns3" libns3-dev
+    [[ -z ${CXX:-} ]] || command -v "${compiler[0]}" >/dev/null || die 1 "CXX: ${compiler[0]} was not found"
     if [[ $("${compiler[@]}" --version 2>/dev/null) == *clang* ]]; then
         require_tool Clang "$oldest_clang" clang "${compiler[@]}" -dumpversion
     else
@@ -149,7 +149,10 @@ set_up() { # set_up PACKAGE...
     mapfile -t missing < <(list_missing "$@")
     [[ ${#missing[@]} -gt 0 ]] || return 0
 
-    [[ " $* " != *" libns3-dev "* ]] || require_build_tools
+    if [[ " $* " == *" libns3-dev "* ]]; then
+        require_package ns-3 "$oldest_ns3" libns3-dev
+        require_build_tools
+    fi
     can_install || die 1 "install as root: apt-get install ${missing[*]}"
     [[ $EUID -eq 0 ]] || echo "iot-ledger: sudo is needed to install ${missing[*]}" >&2
     update_package_lists # sudo asks for the password here, where no progress line covers its prompt

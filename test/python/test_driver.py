@@ -138,11 +138,17 @@ def test_an_old_system_is_refused_before_anything_is_installed(
         ("16.2.0", "3.25.1", "CMake 4.4 or later .* 3.25.1"),
     ],
 )
-def test_old_tools_are_refused_before_anything_is_installed(checkout, gcc, cmake, reason):
+@pytest.mark.parametrize("has_packages", [False, True])
+@pytest.mark.parametrize("command", ["run quickstart", "setup"])
+def test_old_tools_are_refused_before_anything_is_installed(
+    checkout, command, gcc, cmake, reason, has_packages
+):
     checkout.offer("3.37-2", "3.11.2")
+    if has_packages:
+        checkout.replace("dpkg-query", 'printf "installed %s\\n" "${@:3}"')
     checkout.offer_tools(gcc, cmake)
 
-    done = checkout.run("run", "quickstart")
+    done = checkout.run(*command.split())
 
     assert done.returncode == 1
     assert re.match(f"iot-ledger: {reason}", done.stderr)
@@ -160,6 +166,14 @@ def test_clang_has_its_own_oldest_version(checkout, variable, version, is_refuse
 
     assert done.stderr.startswith("iot-ledger: Clang 22 or later is needed") == is_refused
     assert ("install" in checkout.calls.read_text()) != is_refused
+
+
+def test_a_compiler_that_does_not_exist_is_named(checkout):
+    checkout.offer("3.37-2", "3.11.2")
+
+    done = checkout.run("setup", CXX="clang++-99")
+
+    assert (done.returncode, done.stderr) == (1, "iot-ledger: CXX: clang++-99 was not found\n")
 
 
 def test_macos_gets_the_command_that_works_there(checkout):
