@@ -27,8 +27,9 @@ sys.path.insert(0, str(RELEASED))
 
 
 def marked(releases):
-    """The releases as parameters. Those that left much the same as the next one are in the long suite."""
-    return [pytest.param(name, marks=[pytest.mark.long] * (name in ("d1a68f24", "700f59d2"))) for name in releases]
+    """The releases as parameters. Those that left much the same as c84d85d5 are in the long suite."""
+    return [pytest.param(name, marks=[pytest.mark.long] * (name in ("d1a68f24", "700f59d2", "1502613c")))
+            for name in releases]
 
 
 @pytest.fixture(params=marked(RELEASES))
@@ -436,6 +437,38 @@ def test_the_cost_tables_of_stored_schemes_are_written_again(stored):
     # LaTeX has another layout than then, with the same totals.
     assert "& 1.12 " in (stored / "result" / "computation-costs.tex").read_text(encoding="utf-8")
     assert "& 1,696 & 268 " in (stored / "result" / "communication-costs.tex").read_text(encoding="utf-8")
+
+
+WITH_TRIALS = pytest.mark.parametrize("stored", marked(["1502613c"]), indirect=True)  # a capacity, and doubt.json
+
+
+@WITH_TRIALS
+def test_a_stored_capacity_is_that_of_its_link(stored):
+    (figure,) = il.Result(stored / "capacity").answer.figures
+
+    assert figure.values[1] == pytest.approx(100e3 / 8 / 1024, rel=0.1)  # messages of 1 KB, without headers
+
+
+@WITH_TRIALS
+def test_stored_further_runs_still_settle_their_doubt(stored):
+    answer = il.Result(stored / "doubt").answer
+
+    (check,) = answer.checks[1]
+    assert (check.further.passed, check.further.runs) == (True, 10) and "unreliable" not in str(answer)
+
+
+@WITH_TRIALS
+@pytest.mark.parametrize("name", ["capacity", "doubt"])
+def test_a_run_keeps_its_stored_further_runs_and_prints_the_same_json_fields(stored, name, monkeypatch, capfd):
+    monkeypatch.chdir(stored)
+    monkeypatch.delenv("IOT_LEDGER_NO_ADVICE")
+    then = json.loads((stored / "json" / f"{name}.json").read_text(encoding="utf-8"))
+    finished = runs_in(stored / name)
+
+    assert cli.main(["run", f"{name}.yaml", "--keep", "--out", name, "--json"]) == 0
+
+    assert fields_in(then) <= fields_in(json.loads(capfd.readouterr().out))
+    assert len(finished) > 1 and finished.items() <= runs_in(stored / name).items()
 
 
 def test_public_tuples_keep_their_length_and_order():
