@@ -64,7 +64,7 @@ outputs:
       host:
         - ${{ pin_subpackage("iot-ledger-ns3", exact=True) }}
         - libabseil
-        - libboost-headers
+        - libboost-devel # CMake 4 finds Boost by its own CMake files, which libboost-headers lacks
         - libnghttp2
         - libprotobuf
         - nlohmann_json
@@ -87,6 +87,8 @@ outputs:
         - rich
         - cloudpickle
         - scipy
+      ignore_run_exports:
+        from_package: [libboost-devel] # only its headers are used
     tests:
       - script:
           - iot-ledger run quickstart
