@@ -271,10 +271,12 @@ DescribeKeyVerification()
     // clang-format on
     for (const auto& key : ListSectionArrivalKeys(section.name, "operations"))
     {
-        const bool isInterval = key.GetName() == "keyVerification.interval";
-        const auto ofLoad = key.OnlyWith({underLoad});
-        section.keys.push_back(isInterval ? ofLoad.OnlyWith({{"keyVerification.rate", "0"}})
-                                          : ofLoad);
+        auto ofLoad = key.OnlyWith({underLoad});
+        if (key.GetName() == "keyVerification.interval")
+        {
+            ofLoad = ofLoad.OnlyWith({{"keyVerification.rate", "0"}});
+        }
+        section.keys.push_back(ofLoad);
     }
     section.tables = {OperationRow::Describe(), MessageRow::Describe()};
     section.brings = {"mqtt"};

@@ -9,9 +9,7 @@
 
 #include "ns3/config.h"
 #include "ns3/internet-stack-helper.h"
-#include "ns3/ipv4-address-generator.h"
 #include "ns3/ipv4-address-helper.h"
-#include "ns3/ipv6-address-generator.h"
 #include "ns3/ipv6-address-helper.h"
 #include "ns3/simple-net-device-helper.h"
 #include "ns3/simulator.h"
@@ -59,9 +57,7 @@ struct OwnLan
 
     ~OwnLan()
     {
-        Simulator::Destroy();
-        Ipv4AddressGenerator::Reset();
-        Ipv6AddressGenerator::Reset();
+        Simulator::Destroy(); // also forgets which addresses were assigned
         Config::Reset();
     }
 
