@@ -57,7 +57,7 @@ build_tree() { # build_tree COMPILER_FLAGS [CMAKE_OPTION]...
 # Builds what changed, runs the suite and the examples under ns-3's test.py, then tests what its users do.
 test_contrib() { # test_contrib REPORT (without .xml) [NS3]
     local tree ns3=${2:-} flags="" options=()
-    local limit=60m # against a hang: without optimization, the integration tests take 18 min of CPU time
+    local limit=60m # against a hang: without optimization, the integration tests take over 30 min of CPU time
     if [[ -z $ns3 ]]; then
         fetch_ns3 || return 1
         ns3=$(dirname -- "$(compgen -G "$contrib/source/ns3-*/ns-3.*/test.py")") || return 1
