@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Tests advice by following it, in generated scenarios with a planted bottleneck.
 
-    PYTHONPATH=analysis python3 test/python/planted_bottlenecks.py SEED
+    PYTHONPATH=analysis /usr/bin/python3 test/python/planted_bottlenecks.py SEED
 
 The first scenarios have a full resource, and miss a latency, miss a throughput, lose work or are
 overloaded, in turn. The others have a cause that is no resource, such as a timer. Each key of a
