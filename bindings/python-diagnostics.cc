@@ -13,6 +13,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/error-list.h"
+#include "ns3/scenario-fields.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/secret-keys.h"
 

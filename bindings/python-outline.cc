@@ -13,6 +13,7 @@
 
 #include "ns3/exploration.h"
 #include "ns3/scenario-outline.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario.h"
 #include "ns3/sweep-limits.h"
 #include "ns3/timer-list.h"

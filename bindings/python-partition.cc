@@ -9,6 +9,7 @@
 #include "ns3/partition-steps.h"
 #include "ns3/partition-work.h"
 #include "ns3/partitioning.h"
+#include "ns3/scenario-point.h"
 
 #include <memory>
 #include <pybind11/stl.h>

@@ -15,6 +15,7 @@
 #include "ns3/cost-models.h"
 #include "ns3/crypto-profile.h"
 #include "ns3/network-description.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
 

@@ -10,6 +10,7 @@
 #include "ns3/own-parts.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/run-interruption.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/shared-bytes.h"
 #include "ns3/simulated-clock.h"

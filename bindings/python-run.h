@@ -9,6 +9,7 @@
 
 #include "ns3/library-component.h"
 #include "ns3/lifeline.h"
+#include "ns3/own-parts.h"
 #include "ns3/scenario.h"
 #include "ns3/simulation.h"
 

@@ -7,9 +7,10 @@
 #ifndef SCENARIO_H
 #define SCENARIO_H
 
-#include "ns3/released-scenario.h"
+#include "ns3/data-rate.h"
+#include "ns3/nstime.h"
+#include "ns3/scenario-error.h"
 #include "ns3/scenario-sweep.h"
-#include "ns3/type-id.h"
 
 #include <cstdint>
 #include <map>
@@ -27,6 +28,8 @@ class ObjectFactory;
 
 namespace iotledger
 {
+
+class ScenarioPoint;
 
 /**
  * @ingroup iot-ledger
@@ -128,22 +131,6 @@ class Scenario
     uint64_t GetSize(const std::string& key) const; //!< [B]
     Time GetTime(const std::string& key) const;
     DataRate GetRate(const std::string& key) const;
-
-    const std::vector<HostPlacement>& GetHosts() const; //!< the first that matches a node holds
-    const std::vector<LinkOverride>& GetLinks() const;  //!< the last that matches a node holds
-    const std::vector<SiteSpec>& GetSites() const;      //!< the first that matches a node holds
-    const DelayMatrix& GetDelays() const;               //!< @return between sites, in their order
-    const TopicSettings& GetTopics() const;
-    const std::vector<DevicePair>& GetPairs() const;
-    const std::vector<TopicPair>& GetTopicPairs() const;
-    const std::vector<Fault>& GetFaults() const;
-    const TrafficSettings& GetTraffic() const;
-    const PlatformSettings& GetPlatform() const;
-    const std::vector<NodeGroup>& GetCameras() const;
-    const LedgerSettings& GetLedger() const;
-
-    /// @return how much a run has to do, about; of a scenario with a sweep: nothing.
-    const ScenarioWork& GetWork() const;
 
     /// @return the warnings, such as of keys that do not have the effect that they seem to have.
     const std::vector<Diagnostic>& GetDiagnostics() const;

@@ -7,6 +7,7 @@
 #include "trial-scenario.h"
 
 #include "ns3/scenario-outline.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/scenario.h"
 #include "ns3/secret-keys.h"

@@ -19,7 +19,7 @@ PICTURE = ROOT / "doc" / "images" / "architecture.svg"
 LAYERS = [
     {"helper/applications": "helpers for a user's nodes"},
     {"helper": "Scenario, the list of sections"},
-    {"compatibility": "names of earlier releases"},
+    {"helper/migrations": "stored scenarios"},
     {"helper/storage": "stores, queue, streams", "helper/serve": "real programs"},
     {"helper/platform": "services, gateways"},
     {"helper/devices": "programs of the user's"},
@@ -63,13 +63,13 @@ PACKAGES = ["_base", "_measured", "_store", "_figures", "_subjects", "_trust", "
             "_calibrate", "reproduce", "_bench",
             "_commands"]
 PYTHON = ROOT / "analysis" / "iotledger"
-COLOURS = {"helper": "#efe3f5", "compatibility": "#eeeeee", "model/fabric": "#fbe8d3", "model/platform": "#fbe8d3", "model": "#dcebf7"}
+COLOURS = {"helper": "#efe3f5", "model/fabric": "#fbe8d3", "model/platform": "#fbe8d3", "model": "#dcebf7"}
 
 
 @functools.cache
 def included() -> dict[Path, set[Path]]:
     """Returns the project's headers that each source includes itself."""
-    sources = [path for top in ("model", "helper", "compatibility") for path in (ROOT / top).rglob("*.*")
+    sources = [path for top in ("model", "helper") for path in (ROOT / top).rglob("*.*")
                if path.suffix in (".h", ".cc")]
     named = {path.name: path for path in sources}
     return {path: {named[name] for name in re.findall(r'^#include "(?:ns3/)?([\w-]+\.h)"', path.read_text("utf-8"), re.M)

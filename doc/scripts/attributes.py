@@ -6,6 +6,7 @@
 Run after `./iot-ledger build`: /usr/bin/python3 doc/scripts/attributes.py [FILE]
 """
 
+import functools
 import json
 import re
 import subprocess
@@ -27,6 +28,9 @@ This page lists the ns-3 attributes and trace sources of each class in the names
 ``ns3::iotledger``. Set an attribute with a `helper <ns-3.rst#helpers>`_, with
 ``Config::SetDefault``, or on the command line, as in ``--ns3::iotledger::MqttBroker::Port=1884``.
 For the keys of a scenario file, see `Parameters <parameters.rst>`_.
+
+Each heading is the name of a TypeId, which works in attribute paths even if its class has no public
+header. The callback of such a class is given by its arguments.
 
 .. This page is written by doc/scripts/attributes.py.
 """
@@ -63,6 +67,33 @@ def shorten_time(default: str) -> str:
     return f"{nanoseconds / NANOSECONDS[unit]:.0f}{unit}"
 
 
+@functools.cache
+def read_private_headers() -> list[str]:
+    """Return the texts of the headers that a user's program cannot include."""
+    lists = (ROOT / "cmake" / "sources.cmake").read_text(encoding="utf-8")
+    paths = lists.partition("set(iot_ledger_private_headers\n")[2].partition(")")[0].split()
+    return [(ROOT / path).read_text(encoding="utf-8") for path in paths]
+
+
+def describe_callback(callback: str) -> str:
+    """Return the name of a callback's type, or its arguments if its class is private.
+
+    An argument has only its name if the private header also defines its type.
+    """
+    owner, _, typedef = callback.removeprefix(NAMESPACE).rpartition("::")
+    for header in read_private_headers():
+        signature = re.search(rf"\(\*{typedef}\)\((.*?)\);", header, re.S)
+        own_types = set(re.findall(r"(?:class|struct|enum) (\w+)[^;{()]*\{", header))
+        if not signature or owner not in own_types:
+            continue
+        arguments = []
+        for argument in signature[1].split(","):
+            words = re.findall(r"\w+", argument)
+            arguments.append(words[-1] if own_types & set(words) else " ".join(argument.split()))
+        return f"({', '.join(arguments)})"
+    return callback.removeprefix(NAMESPACE)
+
+
 def read_classes() -> list[Class]:
     """Return the module's classes, sorted by name."""
     libraries = [ROOT / "build" / "lib" / f"lib{name}.so" for name in LIBRARIES]
@@ -75,7 +106,7 @@ def read_classes() -> list[Class]:
         for name, default, meaning in type_id["attributes"]:
             described.attributes.append(Member(name, shorten_time(default), meaning))
         for name, callback, meaning in type_id["trace_sources"]:
-            described.trace_sources.append(Member(name, callback.removeprefix(NAMESPACE), meaning))
+            described.trace_sources.append(Member(name, describe_callback(callback), meaning))
         classes.append(described)
     return sorted(classes, key=lambda described: described.name)
 

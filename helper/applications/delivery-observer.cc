@@ -268,7 +268,6 @@ class DeliveryObserver::Copy final : public MqttCopy
         case Step::OVER_BYTES:
             return Lose(CauseCode::QUEUE_BYTES);
         case Step::FORGOTTEN:
-        case Step::SAVED:
             return; // it may still be sent again
         case Step::RELEASED:
             Lose(m_cause);

@@ -7,6 +7,7 @@
 #ifndef FABRIC_HELPER_H
 #define FABRIC_HELPER_H
 
+#include "ns3/fabric-load-client.h" // for a subclass that SetTypeId installs
 #include "ns3/fabric-network.h"
 #include "ns3/iot-application-helper.h"
 #include "ns3/workload-operations.h"

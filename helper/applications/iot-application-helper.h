@@ -8,8 +8,12 @@
 #define IOT_APPLICATION_HELPER_H
 
 #include "ns3/application-container.h"
+#include "ns3/boolean.h"
+#include "ns3/double.h"
 #include "ns3/node-container.h"
 #include "ns3/object-factory.h"
+#include "ns3/string.h"
+#include "ns3/uinteger.h"
 
 #include <set>
 #include <string>

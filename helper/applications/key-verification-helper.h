@@ -8,6 +8,7 @@
 #define KEY_VERIFICATION_HELPER_H
 
 #include "ns3/iot-application-helper.h"
+#include "ns3/key-registry.h" // for a subclass that SetTypeId installs
 
 #include <memory>
 #include <string>

@@ -9,6 +9,8 @@
 
 #include "ns3/iot-application-helper.h"
 #include "ns3/mqtt-bridge-topic.h"
+#include "ns3/mqtt-publisher.h"  // for a subclass that SetTypeId installs
+#include "ns3/mqtt-subscriber.h" // for a subclass that SetTypeId installs
 
 #include <string>
 #include <vector>

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/fabric-direct-client.h"
 #include "ns3/gossip-roster.h"
 #include "ns3/integer.h"
 #include "ns3/lifecycle-chaincode.h"

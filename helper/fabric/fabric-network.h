@@ -11,14 +11,13 @@
 #include "ns3/channel-config.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-consortium.h"
-#include "ns3/fabric-direct-client.h"
 #include "ns3/fabric-gateway-client.h"
 #include "ns3/fabric-orderer.h"
 #include "ns3/fabric-peer.h"
-#include "ns3/fabric-section.h"
 #include "ns3/host-helper.h"
 #include "ns3/network-topology.h"
 #include "ns3/object-factory.h"
+#include "ns3/organization-spec.h"
 #include "ns3/tls-transport.h"
 
 #include <functional>

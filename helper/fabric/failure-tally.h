@@ -35,11 +35,6 @@ class FailureTally
     /// Adds an event for each reason, at the first client that met it, and clears the tally.
     void Record(const std::string& round, EventLog& events);
 
-    [[deprecated("its name is Record")]] void Tell(const std::string& round, EventLog& events)
-    {
-        Record(round, events);
-    }
-
   private:
     struct Failure
     {

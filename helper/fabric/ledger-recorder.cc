@@ -299,24 +299,6 @@ LedgerRecorder::GetTransactions() const
     return m_transactions;
 }
 
-const CsvTable&
-LedgerRecorder::GetConflicts() const
-{
-    return m_conflicts;
-}
-
-const DisagreementRecorder&
-LedgerRecorder::GetDisagreements() const
-{
-    return m_disagreements;
-}
-
-const UnconfirmedRecorder&
-LedgerRecorder::GetUnconfirmed() const
-{
-    return m_unconfirmed;
-}
-
 const BlockRecorder&
 LedgerRecorder::GetBlocks() const
 {

@@ -77,9 +77,6 @@ class LedgerRecorder
     void Write(const std::string& folder, bool hasFaults) const;
 
     const CsvTable& GetTransactions() const;
-    const CsvTable& GetConflicts() const;
-    const DisagreementRecorder& GetDisagreements() const;
-    const UnconfirmedRecorder& GetUnconfirmed() const;
     const BlockRecorder& GetBlocks() const;
 
   private:

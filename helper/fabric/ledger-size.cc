@@ -8,6 +8,7 @@
 
 #include "fabric-keys.h"
 
+#include "ns3/fabric-section.h"
 #include "ns3/gossip-spread.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/scenario-point.h"

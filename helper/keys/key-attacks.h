@@ -96,8 +96,6 @@ class KeyAttacks
     std::deque<Attacker> m_attackers; //!< callbacks point into it: a deque leaves them in place
 };
 
-using MtpAttacks [[deprecated("its name is KeyAttacks")]] = KeyAttacks;
-
 } // namespace iotledger
 } // namespace ns3
 

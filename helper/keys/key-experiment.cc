@@ -211,12 +211,6 @@ KeyExperiment::Install(std::vector<Ptr<MtpDevice>> devices,
     m_tracker = &tracker;
     m_tracker->SetSendsEndWithAll(m_dataSendEnds == "everyone");
     m_tracker->Listen([this](const KeyOperation& operation) { HandleEnded(operation); });
-    Install(std::move(devices), registry);
-}
-
-void
-KeyExperiment::Install(std::vector<Ptr<MtpDevice>> devices, Ptr<MtpRegistry> registry)
-{
     NS_ABORT_MSG_IF(m_registration != "together" && m_registration != "sequential" &&
                         m_registration != "provisioned",
                     "KeyExperiment::Registration is '"
@@ -272,27 +266,21 @@ KeyExperiment::HandleEnded(const KeyOperation& operation)
     }
 }
 
-/// Ends operations that take too long, if that is not up to who called Install.
-void
-KeyExperiment::EndUnfinished(uint32_t lastDevice)
-{
-    if (m_tracker)
-    {
-        m_tracker->EndUnfinished(lastDevice);
-    }
-}
-
 void
 KeyExperiment::Finish()
 {
     m_loadEnd.Cancel();
     m_watchdog.Stop();
     m_phase = Phase::FINISHED;
-    if (m_tracker && !m_duration.IsZero())
+    if (!m_tracker)
+    {
+        return; // the run has ended before Install
+    }
+    if (!m_duration.IsZero())
     {
         m_tracker->LeaveInFlight(m_count);
     }
-    EndUnfinished(UINT32_MAX);
+    m_tracker->EndUnfinished(UINT32_MAX);
 }
 
 void
@@ -419,7 +407,7 @@ KeyExperiment::HandleStalled()
     {
         m_stalled();
     }
-    EndUnfinished(m_phase == Phase::ROUNDS ? m_count : UINT32_MAX);
+    m_tracker->EndUnfinished(m_phase == Phase::ROUNDS ? m_count : UINT32_MAX);
     if (m_ended > ended)
     {
         return; // the end of an operation has moved the run on
@@ -506,7 +494,7 @@ KeyExperiment::StartRound()
     {
         m_watchdog.Stop();
         m_phase = Phase::FINISHED;
-        EndUnfinished(m_count);
+        m_tracker->EndUnfinished(m_count);
         m_finished ? m_finished() : Simulator::Stop();
         return;
     }

@@ -90,16 +90,6 @@ class KeyExperiment : public Object
     /// @return the settings of the network that the attributes describe.
     KeyNetwork::Settings GetNetworkSettings() const;
 
-    [[deprecated("ask GetNetworkSettings")]] uint32_t GetDevices() const
-    {
-        return m_count;
-    }
-
-    [[deprecated("ask GetNetworkSettings")]] uint32_t GetRsaBits() const
-    {
-        return m_rsaBits;
-    }
-
     /// Sets what is done in the rounds and before them. Call it before the following methods.
     void SetCourse(std::unique_ptr<ExperimentCourse> course);
 
@@ -114,13 +104,6 @@ class KeyExperiment : public Object
     void Install(std::vector<Ptr<MtpDevice>> devices,
                  Ptr<MtpRegistry> registry,
                  KeyOperationTracker& tracker);
-
-    /// Does the same without a tracker: who watches the devices calls HandleEnded, and ends
-    /// operations that take too long.
-    void Install(std::vector<Ptr<MtpDevice>> devices, Ptr<MtpRegistry> registry);
-
-    /// Takes note of an operation that has ended; a tracker of Install calls it.
-    void HandleEnded(const KeyOperation& operation);
 
     /// Sets what is done between the course's preparation and the rounds. Its argument is to be
     /// called when it is done.
@@ -159,7 +142,7 @@ class KeyExperiment : public Object
     };
 
     void HandleJoined(uint32_t device);
-    void EndUnfinished(uint32_t lastDevice);
+    void HandleEnded(const KeyOperation& operation);
     void HandleRegistered();
     void HandleStalled();
     void Provision();
@@ -202,8 +185,6 @@ class KeyExperiment : public Object
     Alarm m_loadEnd;     //!< starts the watchdog again
     std::function<void(std::function<void()>)> m_awaitStart; //!< may be null
 };
-
-using MtpExperiment [[deprecated("its name is KeyExperiment")]] = KeyExperiment;
 
 } // namespace iotledger
 } // namespace ns3

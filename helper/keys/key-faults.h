@@ -23,8 +23,6 @@ namespace iotledger
 
 class MissedEvents;
 
-using RunDeadlines [[deprecated("its name is MissedEvents")]] = MissedEvents;
-
 /**
  * @ingroup iot-ledger
  * @brief Makes the faults of a key verification happen: tampered copies of keys, compromised
@@ -41,13 +39,6 @@ class KeyFaults
     /// @param events gets a row for each fault when it happens
     KeyFaults(KeyNetwork& network, EventLog& events);
 
-    [[deprecated("the network knows the size of keys")]] KeyFaults(KeyNetwork& network,
-                                                                   uint32_t /* rsaBits */,
-                                                                   EventLog& events)
-        : KeyFaults(network, events)
-    {
-    }
-
     ~KeyFaults();
 
     /// Pins the random streams. @return how many were taken.
@@ -60,11 +51,6 @@ class KeyFaults
     void Schedule(const std::vector<Fault>& faults);
 
     void RecordMissed(MissedEvents& missed) const; //!< faults whose time has not come
-
-    [[deprecated("its name is RecordMissed")]] void TellMissed(MissedEvents& missed) const
-    {
-        RecordMissed(missed);
-    }
 
     /// Replaces, at @p at, the copy that @p device has of @p target's key by "None".
     void ScheduleTamper(Time at, uint32_t device, uint32_t target);
@@ -84,8 +70,6 @@ class KeyFaults
     Ptr<Eavesdropper> m_attacker; //!< null until a fault needs it
     Ptr<AnswerForger> m_forger;   //!< null until a fault needs it
 };
-
-using MtpFaults [[deprecated("its name is KeyFaults")]] = KeyFaults;
 
 } // namespace iotledger
 } // namespace ns3

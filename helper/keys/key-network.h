@@ -83,17 +83,6 @@ class KeyNetwork
                HostHelper& hosts,
                const Settings& settings);
 
-    /// Deprecated: does the same with the settings that an KeyExperiment describes.
-    template <typename Experiment>
-    [[deprecated("give it the experiment's GetNetworkSettings()")]] void Build(
-        Ptr<NetworkTopology> topology,
-        Ptr<Transport> transport,
-        HostHelper& hosts,
-        Ptr<Experiment> experiment)
-    {
-        Build(topology, transport, hosts, experiment->GetNetworkSettings());
-    }
-
     /// Pins the random streams of the devices. @return how many were taken.
     int64_t AssignStreams(int64_t stream);
 
@@ -110,31 +99,6 @@ class KeyNetwork
 
     const Settings& GetSettings() const;
     Ptr<MtpRegistry> GetRegistry() const;
-
-    [[deprecated("its name is GetRegistry")]] Ptr<MtpRegistry> GetDirectory() const
-    {
-        return GetRegistry();
-    }
-
-    [[deprecated("ask GetMqtt for it")]] Ptr<MqttBroker> GetBroker() const
-    {
-        return GetMqtt().GetBroker();
-    }
-
-    [[deprecated("ask GetMqtt for it")]] ObjectFactory& GetBrokerFactory()
-    {
-        return GetMqtt().GetBrokerFactory();
-    }
-
-    [[deprecated("ask GetMqtt for it")]] ObjectFactory& GetClientFactory()
-    {
-        return GetMqtt().GetClientFactory();
-    }
-
-    [[deprecated("ask GetMqtt for it")]] ObjectFactory& GetCryptoFactory()
-    {
-        return GetMqtt().GetCryptoFactory();
-    }
 
     /// @return device1 first, then those of Add
     const std::vector<Ptr<MtpDevice>>& GetDevices() const;
@@ -158,8 +122,6 @@ class KeyNetwork
     Ptr<Crypto> m_proverCrypto;
     std::vector<Ptr<MtpDevice>> m_devices;
 };
-
-using MtpNetwork [[deprecated("its name is KeyNetwork")]] = KeyNetwork;
 
 } // namespace iotledger
 } // namespace ns3

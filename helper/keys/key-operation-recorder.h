@@ -11,8 +11,6 @@
 #include "ns3/key-operation-tracker.h"
 
 #include <cstdint>
-#include <memory>
-#include <utility>
 
 namespace ns3
 {
@@ -29,52 +27,16 @@ class KeyOperationRecorder
     /// @param run number of the run @param tracker reports ended operations; this must outlive it
     KeyOperationRecorder(uint64_t run, KeyOperationTracker& tracker);
 
-    /// Deprecated: makes a tracker of its own, to which the methods down to GetTable belong.
-    [[deprecated("give it a KeyOperationTracker")]] KeyOperationRecorder(uint64_t run,
-                                                                         uint32_t devices,
-                                                                         EventLog& events)
-        : KeyOperationRecorder(run, std::make_unique<KeyOperationTracker>(devices, events))
-    {
-    }
-
-    template <typename Observed>
-    void Watch(Ptr<Observed> observed)
-    {
-        m_tracker->Watch(observed);
-    }
-
-    void SetEndedCallback(KeyOperationTracker::EndedCallback callback)
-    {
-        m_tracker->Listen(std::move(callback));
-    }
-
-    void SetSendsEndWithAll(bool all)
-    {
-        m_tracker->SetSendsEndWithAll(all);
-    }
-
-    void EndUnfinished()
-    {
-        m_tracker->EndUnfinished();
-    }
-
     KeyOperationRecorder(const KeyOperationRecorder&) = delete;
     KeyOperationRecorder& operator=(const KeyOperationRecorder&) = delete;
 
     const CsvTable& GetTable() const;
 
   private:
-    KeyOperationRecorder(uint64_t run, std::unique_ptr<KeyOperationTracker> tracker)
-        : KeyOperationRecorder(run, *tracker)
-    {
-        m_tracker = std::move(tracker);
-    }
-
     void Write(const KeyOperation& operation);
 
     uint64_t m_run;
     CsvTable m_table;
-    std::unique_ptr<KeyOperationTracker> m_tracker; //!< its own, if any
 };
 
 } // namespace iotledger

@@ -27,7 +27,7 @@ LoadCourse::LoadCourse(std::unique_ptr<ExperimentCourse> protocol, Time duration
 void
 LoadCourse::AddSender(Ptr<MtpDevice> device, Ptr<ArrivalSchedule> schedule)
 {
-    m_senders.push_back({device, schedule});
+    m_senders.emplace_back(device, schedule);
 }
 
 int64_t

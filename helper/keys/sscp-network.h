@@ -36,11 +36,6 @@ class SscpNetwork
 
     Ptr<SscpRegistry> GetRegistry() const;
 
-    [[deprecated("its name is GetRegistry")]] Ptr<SscpRegistry> GetDirectory() const
-    {
-        return GetRegistry();
-    }
-
     const std::vector<Ptr<SscpDevice>>& GetDevices() const; //!< device1 first
 
     void Dispose();

@@ -902,8 +902,7 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
     case Step::OVER_BYTES:
         return end({MessageFate::LOST, CauseCode::QUEUE_BYTES});
     case Step::FORGOTTEN:
-    case Step::SAVED:
-        copy.isForgotten = step == Step::FORGOTTEN;
+        copy.isForgotten = true;
         return;
     case Step::RELEASED:
         return Release(copy);

@@ -94,18 +94,6 @@ MqttNetwork::UseWebSocket()
 }
 
 void
-MqttNetwork::SetBridgeTopics(std::vector<MqttBridgeTopic> topics)
-{
-    m_layout.bridges.front().topics = std::move(topics);
-}
-
-const std::vector<MqttBridgeTopic>&
-MqttNetwork::GetBridgeTopics() const
-{
-    return m_layout.bridges.front().topics;
-}
-
-void
 MqttNetwork::SetBridgeLayout(BridgeLayout layout)
 {
     m_layout = std::move(layout);

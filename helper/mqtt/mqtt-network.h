@@ -96,11 +96,7 @@ class MqttNetwork
     /// it after SetTls and before PlaceBroker.
     void UseWebSocket();
 
-    /// Sets what the bridges forward, before InstallBroker. By default, it is all topics both ways.
-    void SetBridgeTopics(std::vector<MqttBridgeTopic> topics);
-    const std::vector<MqttBridgeTopic>& GetBridgeTopics() const;
-
-    /// Sets all bridges, before PlaceBroker. The two methods above are for the first of them.
+    /// Sets all bridges, before PlaceBroker. By default, they forward all topics both ways.
     void SetBridgeLayout(BridgeLayout layout);
     const BridgeLayout& GetBridgeLayout() const;
 

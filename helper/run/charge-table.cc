@@ -33,7 +33,7 @@ ReadSubstitute(const ProfileValue& row, std::string_view operation)
     {
         return "taken from " + base->GetText();
     }
-    // Release 1.1.0 wrote "scaled from OPERATION by the ratio in PROFILE".
+    // A row without a base may have the source "scaled from OPERATION by the ratio in PROFILE".
     const std::string scaled = "scaled from ";
     const auto source = row.Find("source");
     const auto text = source ? source->value.text : "";

@@ -37,7 +37,7 @@ std::string_view GetOperationFamily(std::string_view text);
  * @brief What a run charged from its host profiles, and which of these costs are unknown. Internal.
  *
  * A cost is unknown if its row has the key `base`, which names the profile that the figures were
- * taken from. So is one that `calibrate --speed` of release 1.1.0 scaled from another family of
+ * taken from. So is one whose `source` says that it was scaled from another family of
  * operations: public-key, cipher or hash.
  */
 class ChargeTable

@@ -28,11 +28,6 @@ class ProgressWatchdog
 
     void ReportProgress(); //!< starts the patience anew
 
-    [[deprecated("its name is ReportProgress")]] void Note()
-    {
-        ReportProgress();
-    }
-
     void Stop();
 
     /// Has @p progressed called at each ReportProgress, and at Start.

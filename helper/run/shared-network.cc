@@ -356,7 +356,7 @@ SharedNetwork::AddFault(const std::string& type,
 }
 
 void
-SharedNetwork::BeginLoad(const std::string& section) const
+SharedNetwork::BeginLoad(const std::string& section)
 {
     if (const auto key = section + ".duration"; scenario.Find(key))
     {

@@ -100,7 +100,7 @@ struct SharedNetwork
     std::shared_ptr<BoardSleep> MakeBoard(Ptr<Node> node, const std::string& name) const;
 
     /// Says that the set-up of a section is over, and that its `duration`, if any, counts from now.
-    void BeginLoad(const std::string& section) const;
+    void BeginLoad(const std::string& section);
 
     const ScenarioPoint& scenario;
     uint64_t run;
@@ -113,7 +113,7 @@ struct SharedNetwork
     std::shared_ptr<SocketWaits> sockets; //!< of all connections of `transport`
     Ptr<Transport> transport;
     Ptr<ResourceRecorder> resources;
-    mutable LoadRecorder load{run};
+    LoadRecorder load{run};
     EventLog events;
     ConnectionEvents connections{events};
     MissedEvents missed{events};

@@ -67,23 +67,6 @@ class IneffectiveKeys
 
     const std::vector<Diagnostic>& GetDiagnostics() const; //!< @return the warnings, in order
 
-    [[deprecated("its name is ReportUnknown")]] void TellUnknown(
-        const ScenarioEntry& entry,
-        const std::string& map,
-        const std::string& reason,
-        const std::vector<std::string>& known)
-    {
-        ReportUnknown(entry, map, reason, known);
-    }
-
-    [[deprecated("its name is Report")]] void Tell(const ScenarioValue& value,
-                                                   const std::string& name,
-                                                   const std::string& reason,
-                                                   const std::string& expected)
-    {
-        Report(value, name, reason, expected);
-    }
-
   private:
     /// A warning that counts its places.
     struct Kind

@@ -12,7 +12,6 @@
 #include "ns3/scenario-value.h"
 #include "ns3/type-id.h"
 
-#include <initializer_list>
 #include <map>
 #include <string>
 #include <vector>
@@ -26,7 +25,6 @@ namespace iotledger
 {
 
 class ArrivalSchedule;
-class IneffectiveKeys;
 class ScenarioFields;
 
 /// Nodes that are alike, as one entry of a list such as `traffic.publishers` describes them.
@@ -66,17 +64,6 @@ struct NodeGroup
 
     /// @return how often its nodes send in the mean, by the fields of ListArrivalKeys.
     double CountMessages(Time duration) const;
-
-    [[deprecated("print the scenario")]] ScenarioValue Write() const; //!< @return its fields
-
-    /// Takes the named fields of an entry, and its count.
-    [[deprecated("Read(entry) takes all fields")]] void Read(
-        const ScenarioFields& entry,
-        std::initializer_list<const char*> names);
-
-    /// Does what Read(entry) does. The scenario itself warns of fields without effect.
-    [[deprecated("call Read(entry)")]] void ReadArrivals(const ScenarioFields& entry,
-                                                         IneffectiveKeys& ineffective);
 };
 
 /// @return the fields that say when the nodes of a list of groups send.

@@ -154,19 +154,6 @@ ScenarioFields::ScenarioFields(const ScenarioValue& written,
 {
 }
 
-ScenarioFields::ScenarioFields(const ScenarioValue& written,
-                               ScenarioValue& resolved,
-                               std::string name,
-                               IneffectiveKeys& ineffective)
-    : m_writtenMap(&written),
-      m_resolvedMap(&resolved),
-      m_name(std::move(name)),
-      m_warnings(&ineffective)
-{
-    static ErrorRecovery inactive; // it keeps no error
-    m_recovery = &inactive;
-}
-
 const ScenarioValue*
 ScenarioFields::Find(const std::string& field) const
 {

@@ -166,12 +166,6 @@ class ScenarioFields
                    IneffectiveKeys& ineffective,
                    ErrorRecovery& recovery);
 
-    /// Without an ErrorRecovery, the first error ends the reading.
-    ScenarioFields(const ScenarioValue& written,
-                   ScenarioValue& resolved,
-                   std::string name,
-                   IneffectiveKeys& ineffective);
-
   private:
     void NoteReading(const std::string& field) const; //!< tells the ErrorRecovery
 

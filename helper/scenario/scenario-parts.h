@@ -49,8 +49,6 @@ class ScenarioParts
     bool Has(const std::string& part) const; //!< @param part name of a section
     const std::vector<const SectionDescription*>& GetAll() const;
 
-    [[deprecated("call NeedsPlatformChaincode")]] bool HasPlatform() const;
-
     /// @return whether @p key, a dotted name, belongs to these sections or to no single one.
     bool Know(const std::string& key) const;
 
@@ -59,9 +57,6 @@ class ScenarioParts
     void Check(const std::string& key, const ScenarioLocation& location) const;
 
     std::vector<NodeRole> GetRoles() const; //!< @return sorted by name
-
-    /// @return how the names of nodes begin, whatever the scenario: device, peer …
-    [[deprecated("ask the roles of GetSections")]] static std::vector<std::string> GetNodeStems();
 
   private:
     /// Removes the keys in @p section, or below it, that the parts do not know.

@@ -319,28 +319,6 @@ ScenarioSweep::FindValue(const std::string& key, const std::string& yaml) const
     return nullptr;
 }
 
-std::vector<std::string>
-ScenarioSweep::CheckPoints(const ScenarioValue& scenario) const
-{
-    return VisitPoints(scenario, [](const ScenarioPoint&) {});
-}
-
-std::vector<std::string>
-ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
-                           const std::function<void(const ScenarioPoint&)>& visit) const
-{
-    ErrorList errors;
-    const auto visitValid = [&](const ScenarioPoint& point) {
-        if (errors.IsEmpty())
-        {
-            visit(point);
-        }
-    };
-    const auto warnings = Diagnose(scenario, visitValid, errors);
-    errors.ThrowIfAny();
-    return ToLines(warnings);
-}
-
 std::vector<Diagnostic>
 ScenarioSweep::Diagnose(const ScenarioValue& scenario,
                         const std::function<void(const ScenarioPoint&)>& visit, ErrorList& errors) const
@@ -446,15 +424,6 @@ ScenarioSweep::Put(ScenarioValue& scenario, const std::string& key, const Scenar
 {
     ValuesByType cache;
     KeyEditor(scenario, cache).SetPoint({{key, value.location, value}});
-}
-
-void
-ScenarioSweep::Fix(ScenarioValue& scenario,
-                   const std::string& key,
-                   const ScenarioLocation& location)
-{
-    ValuesByType cache;
-    KeyEditor(scenario, cache).FixAxes(key, location);
 }
 
 } // namespace iotledger

@@ -40,7 +40,7 @@ class ScenarioSweep
   public:
     ScenarioSweep() = default;
 
-    /// Reads the `sweep:` of a scenario. Values are not checked, see CheckPoints.
+    /// Reads the `sweep:` of a scenario. Values are not checked, see Diagnose.
     /// @throws ScenarioError for a key that cannot be swept, or values that are no list.
     static ScenarioSweep Read(const ScenarioValue& scenario);
 
@@ -61,39 +61,17 @@ class ScenarioSweep
      * Checks every value of every axis, and every combination of those axes whose values depend on
      * each other, as their sections say.
      * @param scenario the one this was read from
-     * @return a line for each warning that Diagnose returns
-     * @throws ScenarioError
+     * @param visit is called for each point that it checks, also for a wrong one
+     * @param errors gets the errors of all points
+     * @return the warnings that every point has, and then those that make the results of some
+     *         points doubtful
      */
-    std::vector<std::string> CheckPoints(const ScenarioValue& scenario) const;
-
-    /// Does the same, and calls @p visit for each point that it checks.
-    std::vector<std::string> VisitPoints(
-        const ScenarioValue& scenario,
-        const std::function<void(const ScenarioPoint&)>& visit) const;
-
-    /// Does the same, but adds the errors of all points to @p errors, and visits wrong points too.
-    /// @return the warnings that every point has, and then those that make the results of some
-    /// points doubtful
     std::vector<Diagnostic> Diagnose(const ScenarioValue& scenario,
                                      const std::function<void(const ScenarioPoint&)>& visit,
                                      ErrorList& errors) const;
 
-    template <typename Profiles>
-    [[deprecated("it keeps the profiles itself")]] std::vector<std::string> CheckPoints(
-        const ScenarioValue& scenario,
-        Profiles& /* profiles */) const
-    {
-        return CheckPoints(scenario);
-    }
-
     /// Sets the key of an axis, which is dotted or a field of one fault, such as faults[1].at.
     static void Put(ScenarioValue& scenario, const std::string& key, const ScenarioValue& value);
-
-    /// Removes the sweep of @p key, and of keys below it, from a scenario.
-    /// @throws ScenarioError if a key above it is swept: both cannot hold.
-    static void Fix(ScenarioValue& scenario,
-                    const std::string& key,
-                    const ScenarioLocation& location);
 
   private:
     struct Axis

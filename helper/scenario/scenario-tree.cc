@@ -368,7 +368,7 @@ ScenarioTree::IsChosen(const ScenarioFields& map, const std::string& field) cons
 bool
 ScenarioTree::ListsDefaults(const std::string& file) const
 {
-    // The resolved scenarios of all releases have over 40 such keys.
+    // A resolved scenario has over 40 such keys.
     constexpr std::size_t BULK = 20;
     const auto [known, isNew] = m_listsDefaults.try_emplace(file);
     if (isNew)

@@ -7,6 +7,8 @@
 #include "queue-recorder.h"
 
 #include "ns3/counted.h"
+#include "ns3/queue-coordinator.h"
+#include "ns3/queue-leadership.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/class-log.h"
+#include "ns3/digest-prover.h"
 #include "ns3/pointer.h"
 
 namespace ns3
@@ -40,6 +41,10 @@ KeyRegistry::GetTypeId()
                                           MakePointerChecker<SscpRegistry>());
     return tid;
 }
+
+KeyRegistry::KeyRegistry() = default;
+
+KeyRegistry::~KeyRegistry() = default;
 
 void
 KeyRegistry::SetPlugIns(PlugIns plugIns)

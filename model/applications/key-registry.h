@@ -8,7 +8,6 @@
 #define KEY_REGISTRY_H
 
 #include "ns3/application.h"
-#include "ns3/digest-prover.h"
 #include "ns3/mtp-registry.h"
 #include "ns3/program-state.h"
 #include "ns3/sscp-registry.h"
@@ -17,6 +16,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+class DigestProver;
 
 /**
  * @ingroup iot-ledger
@@ -39,6 +40,9 @@ class KeyRegistry : public Application, public Crashable
     };
 
     static TypeId GetTypeId();
+
+    KeyRegistry();
+    ~KeyRegistry() override;
 
     void SetPlugIns(PlugIns plugIns); //!< before the start
     Ptr<MtpRegistry> GetMtp() const;

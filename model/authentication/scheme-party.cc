@@ -213,7 +213,9 @@ SchemeParty::Open(uint32_t number)
     {
         m_expiry.Set(m_settings->timeout, [this] { Expire(); });
     }
-    return m_sessions[number] = Session{serial, GetScheme().GetFirstTurn(m_party), number};
+    m_sessions.erase(number);
+    return m_sessions.try_emplace(number, serial, GetScheme().GetFirstTurn(m_party), number)
+        .first->second;
 }
 
 SchemeParty::Session*

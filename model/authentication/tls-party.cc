@@ -282,8 +282,8 @@ TlsParty::Authenticate(uint32_t session)
         m_settings->observer->HandleFailure(session, Failure::DEVICE_DOWN);
         return;
     }
-    Connection& connection = m_connections[session];
-    connection = m_spare ? std::move(*m_spare) : Connect();
+    TimedConnection& connection = m_connections[session];
+    static_cast<Connection&>(connection) = m_spare ? std::move(*m_spare) : Connect();
     m_spare.reset();
     connection.channel->SetConnectedCallback([this, session, tap = connection.tap] {
         m_settings->pairing->Add(tap->meter->random, {tap->meter->times, session, tap->begun});

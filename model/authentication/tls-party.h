@@ -104,7 +104,11 @@ class TlsParty : public AuthenticationParty
     {
         Ptr<MessageChannel> channel;
         Ptr<Tap> tap{}; //!< of a client
-        Alarm timeout{};
+    };
+
+    struct TimedConnection : Connection
+    {
+        Alarm timeout;
     };
 
     Ptr<Meter> AddThread(); //!< for the next connection
@@ -119,9 +123,10 @@ class TlsParty : public AuthenticationParty
     std::shared_ptr<const Settings> m_settings;
     const PartyNode& m_local;
     Equipment m_equipment;
-    std::map<uint32_t, Connection> m_connections; //!< by session; of a server, by their count
-    std::map<Address, Ptr<Meter>> m_handshakes;   //!< of a server, by peer
-    std::optional<Connection> m_spare;            //!< for a client's next session
+    /// By session; of a server, by their count.
+    std::map<uint32_t, TimedConnection> m_connections;
+    std::map<Address, Ptr<Meter>> m_handshakes; //!< of a server, by peer
+    std::optional<Connection> m_spare;          //!< for a client's next session
     Ptr<Doorway> m_doorway;
     std::function<void()> m_ready;
     uint32_t m_accepted{0};

@@ -21,26 +21,14 @@ namespace iotledger
  * @brief One task that can be called off, in a third of an EventId's memory.
  *
  * Setting the alarm again calls off the earlier task, and so does destroying the alarm. So the task
- * may point to the alarm's owner. For the same reason a copy of an alarm is not set: the task stays
- * with the original, also when the owner is moved.
+ * may point to the alarm's owner. For the same reason an alarm cannot be copied or moved.
  */
 class Alarm
 {
   public:
     Alarm() = default;
-
-    Alarm(const Alarm& /* other */) noexcept
-    {
-    }
-
-    Alarm& operator=(const Alarm& other) noexcept
-    {
-        if (this != &other)
-        {
-            Cancel();
-        }
-        return *this;
-    }
+    Alarm(const Alarm&) = delete;
+    Alarm& operator=(const Alarm&) = delete;
 
     ~Alarm()
     {

@@ -42,7 +42,7 @@ TypeId
 SimulatedClock::GetTypeId()
 {
     static TypeId tid = TypeId("ns3::iotledger::SimulatedClock")
-                            .SetParent<PriorityQueueScheduler>()
+                            .SetParent<Scheduler>()
                             .SetGroupName("IotLedger")
                             .AddConstructor<SimulatedClock>();
     return tid;

@@ -8,7 +8,7 @@
 #define SIMULATED_CLOCK_H
 
 #include "ns3/nstime.h"
-#include "ns3/priority-queue-scheduler.h"
+#include "ns3/scheduler.h"
 
 #include <vector>
 
@@ -23,15 +23,14 @@ namespace iotledger
  *
  * The order is that of all of ns-3's schedulers. Most events are due before nearly all others, as
  * the end of a task is, or after nearly all, as the next message over a link is. These wait in a
- * sorted row that is open at both ends. A heap takes the rest. The queue of the base class stays
- * empty; programs rely on that base class.
+ * sorted row that is open at both ends. A heap takes the rest.
  *
  * ns-3's own Simulator::Now is for the thread that simulates alone. One number is written for each
  * event, and nothing is scheduled, so that a run is the same whoever looks.
  *
  *     std::cout << SimulatedClock::GetSeconds() << " s\n"; // from another thread
  */
-class SimulatedClock : public PriorityQueueScheduler
+class SimulatedClock : public Scheduler
 {
   public:
     static TypeId GetTypeId();

@@ -7,8 +7,8 @@
 #ifndef TRACE_SOURCE_H
 #define TRACE_SOURCE_H
 
+#include "ns3/callback.h"
 #include "ns3/seldom.h"
-#include "ns3/traced-callback.h" // programs have it from the headers that include this one
 
 #include <forward_list>
 #include <optional>
@@ -98,47 +98,6 @@ class TraceSource : public TraceSinks
                 (*static_cast<const Plain*>(callback))(arguments...);
             }
         }
-    }
-};
-
-/**
- * @ingroup iot-ledger
- * @brief A trace source that is a public field: programs may take it for a TracedCallback or for a
- * TraceSource, and connect sinks through either reference.
- *
- * Calling it reaches all sinks. Calling it through a reference to TraceSource reaches only the
- * sinks that were connected through such a reference.
- */
-template <typename... Ts>
-class PublicTraceSource : public TracedCallback<Ts...>, public TraceSource<Ts...>
-{
-  public:
-    PublicTraceSource() = default;
-
-    PublicTraceSource(const TracedCallback<Ts...>& sinks)
-        : TracedCallback<Ts...>(sinks)
-    {
-    }
-
-    PublicTraceSource(const TraceSource<Ts...>& sinks)
-        : TraceSource<Ts...>(sinks)
-    {
-    }
-
-    using TracedCallback<Ts...>::Connect;
-    using TracedCallback<Ts...>::ConnectWithoutContext;
-    using TracedCallback<Ts...>::Disconnect;
-    using TracedCallback<Ts...>::DisconnectWithoutContext;
-
-    bool IsEmpty() const
-    {
-        return TracedCallback<Ts...>::IsEmpty() && TraceSource<Ts...>::IsEmpty();
-    }
-
-    void operator()(Ts... arguments) const
-    {
-        TracedCallback<Ts...>::operator()(arguments...);
-        TraceSource<Ts...>::operator()(arguments...);
     }
 };
 

@@ -6,10 +6,7 @@
 
 #include "verification-strategy.h"
 
-#include "ns3/abort.h"
-
 #include <algorithm>
-#include <utility>
 
 namespace ns3
 {
@@ -42,20 +39,6 @@ int64_t
 VerificationStrategy::AssignStreams(int64_t /* stream */)
 {
     return 0;
-}
-
-void
-VerificationStrategy::Verify(uint32_t operation, const PublicKey& target, EndedCallback ended)
-{
-    Verify(operation, SubjectKey(target), std::move(ended));
-}
-
-void
-VerificationStrategy::Verify(uint32_t /* operation */,
-                             const SubjectKey& /* target */,
-                             EndedCallback /* ended */)
-{
-    NS_ABORT_MSG(GetInstanceTypeId().GetName() << " has no Verify, which a strategy needs");
 }
 
 void

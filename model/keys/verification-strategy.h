@@ -8,8 +8,8 @@
 #define VERIFICATION_STRATEGY_H
 
 #include "ns3/crypto.h"
+#include "ns3/key-owner.h"
 #include "ns3/key-ring.h"
-#include "ns3/key-subject.h"
 #include "ns3/mtp-message.h"
 #include "ns3/object.h"
 #include "ns3/strand.h"
@@ -98,7 +98,7 @@ class VerificationStrategy : public Object
      * @param target the sender's copy of the key, not empty
      * @param ended called once, unless cancelled
      */
-    virtual void Verify(uint32_t operation, const PublicKey& target, EndedCallback ended);
+    virtual void Verify(uint32_t operation, const PublicKey& target, EndedCallback ended) = 0;
 
     /// Cancels the verification under way; its callback is not called.
     virtual void Cancel();
@@ -111,10 +111,6 @@ class VerificationStrategy : public Object
 
     /// The device has stored @p keys: its own, or those that the broker announced.
     virtual void HandleKeysStored(const std::vector<PublicKey>& keys);
-
-    /// Deprecated: verifies a key, too, for strategies that were written with the key's former
-    /// name.
-    virtual void Verify(uint32_t operation, const SubjectKey& target, EndedCallback ended);
 
   protected:
     void DoDispose() override;

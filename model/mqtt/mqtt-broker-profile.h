@@ -52,8 +52,8 @@ struct ProfileValue;
  *       retained: { message: NUMBER, byte: NUMBER }
  *       queued: { message: NUMBER, byte: NUMBER }
  *
- * A TIME has a unit (ns, us, ms, s). Files of earlier releases have sums for each QoS in place of
- * the first eight, and their differences give the costs of acknowledgments:
+ * A TIME has a unit (ns, us, ms, s). A file may have sums for each QoS in place of the first eight
+ * times. Their differences give the costs of acknowledgments:
  *
  *       busy:                          likewise isolated, which the simulator does not use
  *         publish: [TIME, TIME, TIME]  at QoS 0, 1 and 2

@@ -337,8 +337,8 @@ MqttBroker::MqttBroker()
                     m_statistics,
                     m_deliveredTrace,
                     m_droppedTrace,
-                    &m_restrictedTrace,
-                    this},
+                    m_restrictedTrace,
+                    *this},
                    [this](const Inbound& inbound) {
                        Read(inbound);
                        if (m_persistence && m_limits.options.autosaveChanges > 0)

@@ -324,28 +324,6 @@ MqttClientSession::TakeUnreleased()
     return held;
 }
 
-MqttClientSession
-MqttClientSession::Save() const
-{
-    MqttClientSession saved;
-    saved.m_count = m_count;
-    saved.m_places = m_places;
-    saved.m_ids = m_ids;
-    auto& open = saved.m_open.Edit();
-    open.received = m_open->received;
-    for (const auto& waiting : m_open->messages)
-    {
-        open.messages.emplace_back(waiting.packet, nullptr, nullptr, waiting.place);
-    }
-    for (const auto& [id, sent] : m_open->sent)
-    {
-        auto publish = sent.publish ? std::make_unique<MqttPublish>(*sent.publish) : nullptr;
-        open.sent.emplace(id, Sent{sent.stage, false, sent.count, 0, std::move(publish), nullptr});
-    }
-    saved.Close();
-    return saved;
-}
-
 SharedBytes
 MqttClientSession::Answer(const MqttPacket& packet) const
 {

@@ -118,10 +118,6 @@ class MqttClientSession
     /// Gives up all held messages. @return these
     std::vector<Unreleased> TakeUnreleased();
 
-    /// @return what a program would write to disk: a closed session with the messages of QoS 1 and
-    /// 2 that wait, are unacknowledged or are held, without their callbacks.
-    MqttClientSession Save() const;
-
     /// @return the answer to a PUBLISH, PUBREC or PUBREL (4.3); empty if @p packet needs none.
     SharedBytes Answer(const MqttPacket& packet) const;
 

@@ -469,10 +469,6 @@ MqttClient::Crash()
         m_transport->ForgetSessions();
     }
     m_session.ReportUnfinished(MqttCopy::Step::FORGOTTEN);
-    if (m_extras && m_extras->saved)
-    {
-        m_extras->saved->ReportUnfinished(MqttCopy::Step::SAVED);
-    }
     DiscardUnreleased();
     m_session = {};
     m_connack = {};
@@ -496,22 +492,9 @@ MqttClient::Restart()
         return;
     }
     m_state = State::IDLE;
-    if (m_extras && m_extras->saved)
-    {
-        m_session = m_extras->saved->Save(); // a copy: the disk keeps its content
-    }
     if (m_isStarted)
     {
         Launch();
-    }
-}
-
-void
-MqttClient::SaveSession()
-{
-    if (m_state != State::CRASHED)
-    {
-        GetExtras().saved = std::make_unique<MqttClientSession>(m_session.Save());
     }
 }
 

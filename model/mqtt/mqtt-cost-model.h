@@ -41,13 +41,6 @@ struct MqttCostModel
 {
     using OfBytes = std::function<Time(uint64_t bytes)>;
 
-    // Deprecated and unused: the defaults of earlier releases.
-    static constexpr int64_t PUBLISHED_DELIVERY = 12'346; //!< [ns]
-    static constexpr int64_t PUBLISHED_PACKET = 14'681;   //!< [ns]
-    static constexpr double READ_BYTE = 0.6274;           //!< [ns]
-    static constexpr double WRITE_BYTE = 0.5769;          //!< [ns]
-    static constexpr uint64_t PUBLISHED_BYTES = 64;       //!< [B]
-
     Time packet;        //!< of reading any packet except PUBACK and PUBCOMP
     Time delivery;      //!< of writing a PUBLISH
     Time connect;       //!< of CONNECT, in addition

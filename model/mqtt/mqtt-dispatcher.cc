@@ -227,9 +227,9 @@ MqttDispatcher::Send(MqttConnection& to, const SharedBytes& bytes)
 {
     ++m_broker.statistics.packetsSent;
     m_broker.statistics.bytesSent += bytes.GetSize();
-    if (m_broker.traces && !to.bridge) // a bridge has its own
+    if (!to.bridge) // a bridge has its own
     {
-        m_broker.traces->NoteSent(bytes);
+        m_broker.traces.NoteSent(bytes);
     }
     to.channel->Send(bytes);
     to.unsent.Add(bytes.GetSize(), *to.channel);
@@ -279,10 +279,7 @@ MqttDispatcher::MayRead(const MqttSession& session, const std::string& topic) co
     {
         return true;
     }
-    if (m_broker.restricted)
-    {
-        (*m_broker.restricted)(session.clientId, MqttRestriction::READ_DENIED, topic);
-    }
+    m_broker.restricted(session.clientId, MqttRestriction::READ_DENIED, topic);
     return false;
 }
 

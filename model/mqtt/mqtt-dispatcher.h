@@ -54,9 +54,8 @@ class MqttDispatcher
         MqttBrokerStatistics& statistics;
         TraceSource<const std::string&, const MqttPublish&, uint32_t>& delivered;
         TraceSource<const std::string&, const MqttPublish&>& dropped;
-        /// Null: a denied delivery is not reported.
-        TraceSource<const std::string&, MqttRestriction, const std::string&>* restricted{nullptr};
-        const MessageTraces* traces{nullptr}; //!< which get the packets that are sent; may be null
+        TraceSource<const std::string&, MqttRestriction, const std::string&>& restricted;
+        const MessageTraces& traces; //!< which get the packets that are sent
     };
 
     using Reader = std::function<void(const MqttEventLoop::Inbound&)>;

@@ -45,7 +45,6 @@ class MqttCopy
         RELEASED,        //!< its last handle is gone
         LIMITED,         //!< the broker has dropped it, as it is above a rate limit
         FORGOTTEN,       //!< of QoS 2: the client has lost its state, so no PUBREL can release it
-        SAVED,           //!< the client has that state on its disk after all
         OVER_SIZE_LIMIT, //!< refused for the broker's MessageSizeLimit
         OVER_WINDOW,     //!< refused, as too many messages of QoS 2 wait for their PUBREL
         NOT_EXPORTED,    //!< a bridge cannot send it, for its size or its QoS

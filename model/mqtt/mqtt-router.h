@@ -61,12 +61,6 @@ class MqttRouter
     /// Hands a message of @p clientId to the plug-ins whose filters match. @return how many do.
     uint32_t SendToPlugIns(const std::string& clientId, const MqttPublish& publish);
 
-    [[deprecated("its name is SendToPlugIns")]] uint32_t TellPlugIns(const std::string& clientId,
-                                                                     const MqttPublish& publish)
-    {
-        return SendToPlugIns(clientId, publish);
-    }
-
     /// @param qos granted
     /// @param identifier Subscription Identifier, 0: none
     /// @return whether the subscription is a new one

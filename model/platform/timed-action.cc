@@ -66,7 +66,7 @@ TimedAction::MakeHandler(Ptr<Executor> processor)
                                                       const ServiceProvider::Respond& respond) {
         const Time rest = self->Draw(self->m_actTime);
         const std::string answer(self->m_answerBytes, 'x');
-        const auto done = self->m_life.line->Bind([respond, answer] { respond(0, answer); });
+        const auto done = self->m_life->Bind([respond, answer] { respond(0, answer); });
         processor->Submit(self->Draw(self->m_computeTime),
                           [rest, done] { Simulator::Schedule(rest, done); });
     };
@@ -75,7 +75,7 @@ TimedAction::MakeHandler(Ptr<Executor> processor)
 void
 TimedAction::Crash()
 {
-    m_life.line.emplace();
+    m_life.emplace();
 }
 
 void

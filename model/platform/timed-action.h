@@ -53,23 +53,6 @@ class TimedAction : public Object, public Crashable
     int64_t AssignStreams(int64_t stream);
 
   private:
-    /// Ends with a crash. A copy of the action has a life of its own.
-    struct Life
-    {
-        Life() = default;
-
-        Life(const Life& /* other */)
-        {
-        }
-
-        Life& operator=(const Life& /* other */)
-        {
-            return *this;
-        }
-
-        std::optional<Lifeline> line{std::in_place};
-    };
-
     Time Draw(Time mean) const;
 
     Time m_computeTime;
@@ -77,7 +60,7 @@ class TimedAction : public Object, public Crashable
     double m_variation;
     uint32_t m_answerBytes;
     Ptr<NormalRandomVariable> m_random;
-    Life m_life;
+    std::optional<Lifeline> m_life{std::in_place}; //!< a crash replaces it
 };
 
 } // namespace iotledger

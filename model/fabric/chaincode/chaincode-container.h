@@ -68,9 +68,6 @@ class ChaincodeContainer
   public:
     /// How many results of a query one message carries (core/chaincode/chaincode_support.go).
     static constexpr uint32_t RESULTS_PER_PAGE{100};
-#ifndef PAGE_SIZE // a macro of macOS
-    [[deprecated("use RESULTS_PER_PAGE")]] static constexpr uint32_t PAGE_SIZE{RESULTS_PER_PAGE};
-#endif
 
     /// How many results a query returns at most (sampleconfig/core.yaml,
     /// ledger.state.totalQueryLimit).

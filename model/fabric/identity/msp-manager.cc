@@ -141,12 +141,6 @@ MspManager::SetDefinitions(std::vector<MspDefinition> definitions)
     m_caches.clear();
 }
 
-bool
-MspManager::HasMsp(const std::string& mspId) const
-{
-    return m_organizations->Has(mspId);
-}
-
 MspManager::Organizations::Judged
 MspManager::Organizations::Judge(const SharedBytes& serialized) const
 {

@@ -158,9 +158,6 @@ class MspManager
                                Crypto& crypto,
                                Findings& findings);
 
-    /// @return whether the channel has an organisation with this MSP.
-    bool HasMsp(const std::string& mspId) const;
-
   private:
     std::shared_ptr<Organizations> m_organizations;    //!< shared by the nodes that have the same
     std::map<std::string, SecondChanceCache> m_caches; //!< by MSP; what they hold costs no time

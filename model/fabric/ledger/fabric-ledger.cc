@@ -191,11 +191,5 @@ FabricLedger::GetBlocks() const
     return m_blocks;
 }
 
-const HistoryDatabase&
-FabricLedger::GetHistoryDatabase() const
-{
-    return m_history;
-}
-
 } // namespace iotledger
 } // namespace ns3

@@ -135,7 +135,6 @@ class FabricLedger
     const StateDatabase& GetState() const;
     void SetStateObserver(std::shared_ptr<StateDatabase::Observer> observer);
     const BlockStore& GetBlocks() const;
-    const HistoryDatabase& GetHistoryDatabase() const;
 
   private:
     void Append(const DecodedBlock& block, const SharedBytes& stored, const Commit& commit);

@@ -50,12 +50,6 @@ ConcurrencyLimit::GetRefusal() const
                 std::to_string(m_limit) + ")"};
 }
 
-uint32_t
-ConcurrencyLimit::GetUsed() const
-{
-    return m_used;
-}
-
 void
 ServedCall::Serve(GrpcServer& server,
                   FabricPeerTraces& traces,

@@ -38,7 +38,6 @@ class ConcurrencyLimit
     bool TryAcquire();
     void Release();
     GrpcStatus GetRefusal() const;
-    uint32_t GetUsed() const;
 
   private:
     std::string m_service;

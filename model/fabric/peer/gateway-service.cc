@@ -71,12 +71,6 @@ GatewayService::Start(GrpcServer& server)
                   m_runtime.Guard([this](Ptr<GrpcStream> stream) { HandleEvents(stream); }));
 }
 
-uint32_t
-GatewayService::GetCalls() const
-{
-    return m_limit->GetUsed();
-}
-
 void
 GatewayService::HandleEvaluate(const SharedBytes& bytes, const Call& call)
 {

@@ -41,8 +41,6 @@ class GatewayService
 
     void Start(GrpcServer& server);
 
-    uint32_t GetCalls() const; //!< in progress
-
   private:
     using Call = std::shared_ptr<ServedCall>;
 

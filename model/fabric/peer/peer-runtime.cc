@@ -125,12 +125,6 @@ PeerRuntime::Draw(uint32_t bound) const
     return bound < 2 ? 0 : m_random->GetInteger(0, bound - 1);
 }
 
-double
-PeerRuntime::DrawShare() const
-{
-    return m_random->GetValue(0, 1);
-}
-
 std::vector<uint32_t>
 PeerRuntime::Sample(uint32_t count, uint32_t bound, const std::function<bool(uint32_t)>& fits) const
 {

@@ -79,8 +79,6 @@ class PeerRuntime
     /// @return a number below @p bound, at random.
     uint32_t Draw(uint32_t bound) const;
 
-    double DrawShare() const; //!< @return a number above 0 and below 1, at random
-
     template <typename T>
     void Shuffle(std::vector<T>& items) const
     {

@@ -10,6 +10,8 @@
 #include "ns3/class-log.h"
 #include "ns3/integer.h"
 #include "ns3/queue-client.h"
+#include "ns3/queue-coordinator.h"
+#include "ns3/queue-follower.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -108,6 +110,10 @@ QueueBroker::GetTypeId()
                 MakeTimeChecker(Time())))));
     return tid;
 }
+
+QueueBroker::QueueBroker() = default;
+
+QueueBroker::~QueueBroker() = default;
 
 TypeId
 QueueBroker::AddLog(TypeId tid)

@@ -15,9 +15,7 @@
 #include "ns3/node-environment.h"
 #include "ns3/program-state.h"
 #include "ns3/queue-connection.h"
-#include "ns3/queue-coordinator.h"
 #include "ns3/queue-fetch-session.h"
-#include "ns3/queue-follower.h"
 #include "ns3/queue-purgatory.h"
 #include "ns3/queue-replica.h"
 #include "ns3/queue-server.h"
@@ -33,6 +31,9 @@ namespace ns3
 {
 namespace iotledger
 {
+
+class QueueCoordinator;
+class QueueFollower;
 
 /**
  * @ingroup iot-ledger
@@ -58,6 +59,9 @@ class QueueBroker : public Application, public Crashable, public MessageTraces
     static constexpr uint16_t PORT = 9092;
 
     static TypeId GetTypeId();
+
+    QueueBroker();
+    ~QueueBroker() override;
 
     void SetEnvironment(const NodeEnvironment& environment);
 

@@ -100,11 +100,6 @@ class QueueConnection
     /// Sends a request that the broker does not answer.
     void SendUnanswered(const QueueProduceRequest& request);
 
-    [[deprecated("call SendUnanswered")]] void Tell(const QueueProduceRequest& request)
-    {
-        SendUnanswered(request);
-    }
-
     std::size_t GetWaiting() const; //!< requests without an answer yet
 
   private:

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/class-log.h"
+#include "ns3/queue-leadership.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -44,6 +45,10 @@ QueueController::GetTypeId()
                             "ns3::iotledger::QueueController::BrokerFencedTracedCallback");
     return tid;
 }
+
+QueueController::QueueController() = default;
+
+QueueController::~QueueController() = default;
 
 void
 QueueController::SetEnvironment(const NodeEnvironment& environment)

@@ -13,7 +13,6 @@
 #include "ns3/message-traces.h"
 #include "ns3/node-environment.h"
 #include "ns3/program-state.h"
-#include "ns3/queue-leadership.h"
 #include "ns3/queue-log.h"
 #include "ns3/queue-purgatory.h"
 #include "ns3/queue-server.h"
@@ -29,6 +28,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+class QueueLeadership;
 
 /**
  * @ingroup iot-ledger
@@ -50,6 +51,9 @@ class QueueController : public Application, public Crashable, public MessageTrac
     static constexpr uint16_t PORT = 9093;
 
     static TypeId GetTypeId();
+
+    QueueController();
+    ~QueueController() override;
 
     void SetEnvironment(const NodeEnvironment& environment);
     void SetBrokers(const std::vector<int32_t>& brokers); //!< call it before AddTopic

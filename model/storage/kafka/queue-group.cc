@@ -307,12 +307,6 @@ QueueGroup::ExtendFirstDelay(Time now)
     return true;
 }
 
-int32_t
-QueueGroup::GetGeneration() const
-{
-    return m_generation;
-}
-
 std::size_t
 QueueGroup::GetSize() const
 {

@@ -63,7 +63,6 @@ class QueueGroup
     std::optional<Time> GetDeadline() const; //!< when Expire has something to do; none: never
     void Expire(Time now);
 
-    int32_t GetGeneration() const;
     std::size_t GetSize() const; //!< members
     bool IsStable() const;       //!< everyone has its part
 

@@ -47,6 +47,10 @@ IpSwitch::GetTypeId()
     return tid;
 }
 
+IpSwitch::IpSwitch() = default;
+
+IpSwitch::~IpSwitch() = default;
+
 void
 IpSwitch::AddAddress(const Address& address, Ptr<NetDevice> port)
 {
@@ -125,7 +129,7 @@ IpSwitch::PassNats(const Packet& packet)
 {
     if (!m_nats)
     {
-        m_nats = std::make_shared<NatPackets>([this](Ptr<Packet> reset, auto... /* nodes */) {
+        m_nats = std::make_unique<NatPackets>([this](Ptr<Packet> reset, auto... /* nodes */) {
             Forward(nullptr, reset, ETHERTYPE_IPV4, Address());
         });
     }

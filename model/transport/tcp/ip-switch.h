@@ -43,6 +43,9 @@ class IpSwitch : public Object
   public:
     static TypeId GetTypeId();
 
+    IpSwitch();
+    ~IpSwitch() override;
+
     /// Tells the switch that @p address (Ipv4Address or Ipv6Address) is behind @p port.
     void AddAddress(const Address& address, Ptr<NetDevice> port);
 
@@ -89,7 +92,7 @@ class IpSwitch : public Object
     Ptr<Node> m_node;
     Ports m_ports; //!< in the order of their addresses
     Ptr<NetDevice> m_uplink;
-    std::shared_ptr<NatPackets> m_nats; //!< null until a packet comes in a network with NATs
+    std::unique_ptr<NatPackets> m_nats; //!< null until a packet comes in a network with NATs
     std::map<uint32_t, Degradation> m_degradations; //!< by the port's number at the node
 };
 

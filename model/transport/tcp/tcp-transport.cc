@@ -91,6 +91,18 @@ BindToLocal(Socket& socket, const Address& local, bool isIpv6)
 
 } // namespace
 
+/// Its sockets are closed with it, since the node's TCP would keep them open.
+struct TcpTransport::Listener
+{
+    ~Listener();
+
+    std::vector<Ptr<IndexedTcpSocket>> sockets; //!< one for IPv4, one for IPv6
+    std::shared_ptr<const MessageFraming> framing;
+    AcceptedCallback accepted;
+    SynFilter filter{}; //!< null: all SYNs are answered
+    std::shared_ptr<SocketWaits> waits{};
+};
+
 TypeId
 TcpTransport::GetTypeId()
 {

@@ -7,8 +7,9 @@
 #ifndef TCP_TRANSPORT_H
 #define TCP_TRANSPORT_H
 
-#include "ns3/indexed-tcp-socket.h"
 #include "ns3/message-channel.h"
+#include "ns3/nstime.h"
+#include "ns3/tcp-socket-base.h"
 
 #include <map>
 #include <memory>
@@ -20,6 +21,7 @@ namespace ns3
 namespace iotledger
 {
 
+class IndexedTcpSocket;
 class SocketWaits;
 
 /**
@@ -66,17 +68,7 @@ class TcpTransport : public Transport
     void DoDispose() override;
 
   private:
-    /// Its sockets are closed with it, since the node's TCP would keep them open.
-    struct Listener
-    {
-        ~Listener();
-
-        std::vector<Ptr<IndexedTcpSocket>> sockets; //!< one for IPv4, one for IPv6
-        std::shared_ptr<const MessageFraming> framing;
-        AcceptedCallback accepted;
-        SynFilter filter{}; //!< null: all SYNs are answered
-        std::shared_ptr<SocketWaits> waits{};
-    };
+    struct Listener;
 
     using ListenerKey = std::pair<uint32_t, uint16_t>; //!< node id, port
 

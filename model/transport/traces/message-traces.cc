@@ -129,23 +129,6 @@ MessageTraces::OwnTap::NoteReceived(const SharedBytes& message) const
     }
 }
 
-MessageTraces::MessageTraces(const MessageTraces& other)
-    : m_tx(other.m_tx),
-      m_rx(other.m_rx)
-{
-}
-
-MessageTraces&
-MessageTraces::operator=(const MessageTraces& other)
-{
-    if (this != &other)
-    {
-        m_tx = other.m_tx;
-        m_rx = other.m_rx;
-    }
-    return *this;
-}
-
 MessageTraces::~MessageTraces()
 {
     if (m_tap)

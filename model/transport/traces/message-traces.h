@@ -36,9 +36,8 @@ class MessageTraces
     static TypeId AddTxAndRx(TypeId tid);
 
     MessageTraces() = default;
-    /// A copy has the same sinks. The channels of @p other go on reporting to @p other.
-    MessageTraces(const MessageTraces& other);
-    MessageTraces& operator=(const MessageTraces& other);
+    MessageTraces(const MessageTraces&) = delete;
+    MessageTraces& operator=(const MessageTraces&) = delete;
     virtual ~MessageTraces();
 
     void NoteSent(const SharedBytes& message) const //!< fires Tx

@@ -17,6 +17,7 @@
 #include "ns3/object-store-helper.h"
 #include "ns3/queue-network.h"
 #include "ns3/rng-seed-manager.h"
+#include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/star-topology.h"
 #include "ns3/stream-network.h"

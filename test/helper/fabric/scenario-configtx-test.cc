@@ -6,7 +6,9 @@
 
 #include "scenario-ledger-support.h"
 
+#include "ns3/fabric-section.h"
 #include "ns3/nstime.h"
+#include "ns3/scenario-point.h"
 
 #include <filesystem>
 #include <fstream>
@@ -110,7 +112,7 @@ TEST(ScenarioLedger, AProfileOfAConfigtxFileSaysWhatItDoesNot)
 {
     const auto scenario = ConfigtxFolder().Load(FOUR);
 
-    const auto& ledger = scenario.GetLedger();
+    const auto& ledger = scenario.GetPoint().Get<LedgerSettings>();
     ASSERT_EQ(ledger.organizations.size(), 2U);
     EXPECT_EQ(ledger.organizations[0].name, "Farm");
     EXPECT_EQ(ledger.organizations[0].GetMspId(), "FarmMSP");
@@ -141,7 +143,7 @@ TEST(ScenarioLedger, NamesAndResourcesOfAProfileAreThoseThatFabricTakes)
     text.replace(text.find("event/Block"), 11, "cscc/GetConfigTree");
 
     const auto scenario = ConfigtxFolder(text).Load(FOUR);
-    const auto& ledger = scenario.GetLedger();
+    const auto& ledger = scenario.GetPoint().Get<LedgerSettings>();
 
     EXPECT_EQ(ledger.organizations[1].GetNodeName(1), "peer1.mill.example.com");
     EXPECT_TRUE(ledger.acls.empty());
@@ -153,7 +155,7 @@ TEST(ScenarioLedger, PoliciesThatAProfileDoesNotHaveAreNotMadeUp)
 {
     const auto scenario = ConfigtxFolder().Load(FOUR);
 
-    const auto& ledger = scenario.GetLedger();
+    const auto& ledger = scenario.GetPoint().Get<LedgerSettings>();
     EXPECT_EQ(ledger.organizations[0].policies.at("Endorsement"), "none");
     EXPECT_EQ(ledger.policies.at("Application").at("LifecycleEndorsement"),
               "AND('FarmMSP.member', 'grinders.member')");
@@ -181,7 +183,8 @@ TEST(ScenarioLedger, WhatAProfileSaidNeedsItsFileNoMore)
 
     EXPECT_EQ(resolved.find("configtx.yaml"), std::string::npos);
     EXPECT_EQ(Parse(resolved).ToYaml(), resolved);
-    EXPECT_EQ(Parse(resolved).GetLedger().organizations.at(1).GetMspId(), "grinders");
+    EXPECT_EQ(Parse(resolved).GetPoint().Get<LedgerSettings>().organizations.at(1).GetMspId(),
+              "grinders");
     EXPECT_EQ(Parse(resolved).GetTime("fabric.BatchTimeout"), MilliSeconds(250));
 }
 
@@ -192,7 +195,7 @@ TEST(ScenarioLedger, OwnKeysComeBeforeThoseOfAProfile)
                "organizations: [{ name: Mill, peers: 3 }], "
                "policies: { Application: { Writers: ALL Writers } }");
 
-    const auto& ledger = scenario.GetLedger();
+    const auto& ledger = scenario.GetPoint().Get<LedgerSettings>();
     EXPECT_EQ(scenario.GetCount("fabric.orderers"), 3U);
     EXPECT_EQ(scenario.GetCount("fabric.BatchSize.MaxMessageCount"), 5U);
     EXPECT_EQ(scenario.GetSize("fabric.BatchSize.PreferredMaxBytes"), 512U << 10);

@@ -6,6 +6,8 @@
 
 #include "scenario-run.h"
 
+#include "ns3/scenario-quantity.h"
+
 #include <gtest/gtest.h>
 #include <unistd.h>
 

@@ -12,8 +12,11 @@
 #include "ns3/fabric-gateway-client.h"
 #include "ns3/fabric-peer.h"
 #include "ns3/fabric-release.h"
+#include "ns3/fabric-section.h"
 #include "ns3/host-helper.h"
+#include "ns3/key-verification-section.h"
 #include "ns3/ledger-settings.h"
+#include "ns3/network-section.h"
 #include "ns3/nstime.h"
 #include "ns3/object-factory.h"
 #include "ns3/scenario-schema.h"
@@ -44,10 +47,10 @@ TEST(ScenarioLedger, TellsItsFaultsFromThoseOfDevices)
                                                  "  - { type: compromise, devices: 30% }\n"
                                                  "  - { type: crash }\n"
                                                  "  - { type: replay }\n");
-    ASSERT_EQ(scenario.GetFaults().size(), 2U);
-    EXPECT_EQ(scenario.GetFaults()[1].type, "replay");
-    ASSERT_EQ(scenario.GetLedger().faults.size(), 2U);
-    EXPECT_EQ(scenario.GetLedger().faults[1].node, "leader");
+    ASSERT_EQ(scenario.GetPoint().Get<KeySettings>().faults.size(), 2U);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults[1].type, "replay");
+    ASSERT_EQ(scenario.GetPoint().Get<LedgerSettings>().faults.size(), 2U);
+    EXPECT_EQ(scenario.GetPoint().Get<LedgerSettings>().faults[1].node, "leader");
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
 }
 
@@ -66,7 +69,7 @@ TEST(ScenarioLedger, WhatIsSaidComesBackAndReadsAgain)
               "\n"
               "faults: [{ type: crash, at: 5s, until: 9s }]\n");
 
-    const auto& ledger = scenario.GetLedger();
+    const auto& ledger = scenario.GetPoint().Get<LedgerSettings>();
     EXPECT_EQ(ledger.GetNodeNames(1, 1),
               (std::vector<std::string>{"orderer1",
                                         "peer1.farm",
@@ -159,7 +162,7 @@ TEST(ScenarioLedger, ClientsOfAnOrganizationHaveItsRolesInTurn)
                          "policies: { Application: { Writers: \"OR('Org1MSP:writer')\" } }",
                          ""));
 
-    const auto& organizations = scenario.GetLedger().organizations;
+    const auto& organizations = scenario.GetPoint().Get<LedgerSettings>().organizations;
     EXPECT_EQ(organizations[0].GetRole(1), "admin");
     EXPECT_EQ(organizations[0].GetRole(2), "writer");
     EXPECT_EQ(organizations[0].GetRole(3), "admin");
@@ -200,8 +203,8 @@ TEST(ScenarioLedger, EachChannelHasMembersWhoCanUseIt)
     const std::string key = "f.yaml:1: fabric.organizations[].channels: expected ";
     const auto scenario = Parse(make("mychannel1, mychannel2", "mychannel2"));
 
-    EXPECT_FALSE(scenario.GetLedger().organizations[1].IsMember("mychannel1"));
-    EXPECT_TRUE(scenario.GetLedger().organizations[1].IsMember("mychannel2"));
+    EXPECT_FALSE(scenario.GetPoint().Get<LedgerSettings>().organizations[1].IsMember("mychannel1"));
+    EXPECT_TRUE(scenario.GetPoint().Get<LedgerSettings>().organizations[1].IsMember("mychannel2"));
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_EQ(ErrorOf(make("mychannel1", "mychannel3")),
               key + "mychannel1 to mychannel2, got 'mychannel3'");
@@ -274,7 +277,7 @@ TEST(ScenarioLedger, AFaultHappensToEveryNodeOfItsKindThatItsGlobMatches)
                                          "  - { type: crash, node: '*[12]*', at: 4s }\n"
                                          "  - { type: expire, node: '*' }\n");
     std::string nodes;
-    for (const auto& fault : scenario.GetLedger().faults)
+    for (const auto& fault : scenario.GetPoint().Get<LedgerSettings>().faults)
     {
         nodes += fault.node + (fault.at == Seconds(3) ? "! " : " ");
     }
@@ -285,9 +288,11 @@ TEST(ScenarioLedger, AFaultHappensToEveryNodeOfItsKindThatItsGlobMatches)
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_EQ(ErrorOf(ledger + "faults: [{ type: crash, node: '*.c' }]\n"),
               "f.yaml:3: faults[].node: expected a node of the scenario, got '*.c'");
-    EXPECT_EQ(
-        Parse(ledger + "faults: [{ type: crash, node: 'client*' }]\n").GetLedger().faults.size(),
-        2U);
+    EXPECT_EQ(Parse(ledger + "faults: [{ type: crash, node: 'client*' }]\n")
+                  .GetPoint()
+                  .Get<LedgerSettings>()
+                  .faults.size(),
+              2U);
 }
 
 TEST(ScenarioLedger, AnAttackIsReadAndWrittenWithWhatItsTypeHas)
@@ -297,7 +302,7 @@ TEST(ScenarioLedger, AnAttackIsReadAndWrittenWithWhatItsTypeHas)
                                                  "  - { type: forge-endorsement, node: client1 }\n"
                                                  "  - { type: revoke, node: client1 }\n");
 
-    const auto& faults = scenario.GetLedger().faults;
+    const auto& faults = scenario.GetPoint().Get<LedgerSettings>().faults;
     EXPECT_EQ(faults.at(0).node, "leader");
     EXPECT_EQ(faults.at(0).lie, "sign");
     EXPECT_EQ(faults.at(1).forgery, "results");
@@ -355,7 +360,7 @@ TEST(ScenarioLedger, HostsHaveDisksAndShareTheirCoresFairlyUnlessTheySayOtherwis
     const auto scenario =
         Parse(MINIMAL_LEDGER + "hosts:\n  orderer: { cores: 2, scheduling: fifo }\n"
                                "  peer: { disk: { syncLatency: 5ms, writeBandwidth: 100Mbps } }\n");
-    HostHelper hosts(scenario.GetHosts());
+    HostHelper hosts(scenario.GetPoint().Get<NetworkSettings>().hosts);
     const auto orderer = hosts.Place("orderer1");
     const auto peer = hosts.Place("peer1.org1");
 
@@ -387,7 +392,9 @@ TEST(ScenarioLedger, HostsHaveDisksAndShareTheirCoresFairlyUnlessTheySayOtherwis
 
     const std::string devices = "keyVerification: { devices: 3 }\nhosts: { device: { ";
     EXPECT_EQ(GetAttribute<StringValue>(
-                  *HostHelper(Parse(devices + "} }").GetHosts()).Place("device1").host,
+                  *HostHelper(Parse(devices + "} }").GetPoint().Get<NetworkSettings>().hosts)
+                       .Place("device1")
+                       .host,
                   "Scheduling"),
               "fifo");
     EXPECT_EQ(
@@ -515,7 +522,7 @@ TEST(ScenarioLedger, NodesAreAtSitesAndOnHostsByTheirNames)
     const auto hosts =
         Parse(MINIMAL_LEDGER +
               "hosts:\n  peer: { cores: 48 }\n  big: { nodes: [orderer1], cores: 24 }\n")
-            .GetHosts();
+            .GetPoint().Get<NetworkSettings>().hosts;
     EXPECT_EQ(FindHost(hosts, "peer2.org1").cores, 48U);
     EXPECT_EQ(FindHost(hosts, "orderer1").cores, 24U);
     EXPECT_EQ(FindHost(hosts, "orderer2").cores, 1U);

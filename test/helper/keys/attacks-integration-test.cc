@@ -11,6 +11,7 @@
 #include "sscp-world.h"
 
 #include "ns3/message-replayer.h"
+#include "ns3/scenario-quantity.h"
 
 #include <algorithm>
 #include <cmath>

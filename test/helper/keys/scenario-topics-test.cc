@@ -4,7 +4,9 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/key-verification-section.h"
 #include "ns3/scenario-error.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario.h"
 
 #include <gtest/gtest.h>
@@ -57,14 +59,14 @@ TEST(ScenarioTopics, AreReadWithTheirSubscribersPairsAndFaults)
         TWO_TOPICS + "  pairs: [[1, B], [4, A]]\n"
                      "faults: [{ type: tamper-key, at: 2s, device: 1, topic: B }]\n");
 
-    const auto& topics = scenario.GetTopics();
+    const auto& topics = scenario.GetPoint().Get<KeySettings>().topics;
     EXPECT_EQ(topics.GetNames(), (std::vector<std::string>{"A", "B"}));
     EXPECT_EQ(topics.listed.at(1).subscribers, (std::vector<uint32_t>{3, 4}));
-    ASSERT_EQ(scenario.GetTopicPairs().size(), 2u);
-    EXPECT_EQ(scenario.GetTopicPairs()[1].sender, 4u);
-    EXPECT_EQ(scenario.GetTopicPairs()[1].topic, "A");
-    EXPECT_EQ(scenario.GetFaults().at(0).topic, "B");
-    EXPECT_EQ(scenario.GetFaults().at(0).target, 0u);
+    ASSERT_EQ(scenario.GetPoint().Get<KeySettings>().topicPairs.size(), 2u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().topicPairs[1].sender, 4u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().topicPairs[1].topic, "A");
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults.at(0).topic, "B");
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults.at(0).target, 0u);
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
 }
 
@@ -72,11 +74,12 @@ TEST(ScenarioTopics, CanBeCountedInsteadOfListed)
 {
     auto scenario = Scenario::Parse(WithTopics("{ count: 3, subscribersPerTopic: 2 }"));
 
-    EXPECT_EQ(scenario.GetTopics().GetNames(), (std::vector<std::string>{"T1", "T2", "T3"}));
-    EXPECT_EQ(scenario.GetTopics().subscribersPerTopic, 2u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().topics.GetNames(),
+              (std::vector<std::string>{"T1", "T2", "T3"}));
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().topics.subscribersPerTopic, 2u);
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     scenario.Set("keyVerification.topics.count", "5");
-    EXPECT_EQ(scenario.GetTopics().count, 5u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().topics.count, 5u);
 }
 
 TEST(ScenarioTopics, CanBeSwept)
@@ -85,7 +88,11 @@ TEST(ScenarioTopics, CanBeSwept)
                                           "sweep:\n  keyVerification.topics.count: [1, 10]\n"
                                           "  keyVerification.protectTopicKey: [false, true]\n");
 
-    EXPECT_EQ(scenario.AtPoint({{"keyVerification.topics.count", "10"}}).GetTopics().count, 10u);
+    EXPECT_EQ(scenario.AtPoint({{"keyVerification.topics.count", "10"}})
+                  .GetPoint()
+                  .Get<KeySettings>()
+                  .topics.count,
+              10u);
     EXPECT_EQ(RefusalOf(WithTopics("{ count: 3, subscribersPerTopic: 2 }") +
                         "sweep:\n  keyVerification.topics.subscribersPerTopic: [1, 5]\n"),
               "f.yaml:6: keyVerification.topics.subscribersPerTopic: expected at most as many as "

@@ -8,6 +8,8 @@
 
 #include "scenario-run.h"
 
+#include "ns3/scenario-quantity.h"
+
 #include <cmath>
 #include <gtest/gtest.h>
 #include <set>

@@ -6,6 +6,9 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/platform-section.h"
+#include "ns3/scenario-point.h"
+
 using namespace ns3;
 using namespace ns3::iotledger;
 
@@ -21,7 +24,7 @@ TEST(ScenarioPlatform, BringsItsLedger)
     const auto scenario = Scenario::Parse(LIGHT + "  applications: { service: light, count: 3 }\n");
     EXPECT_TRUE(scenario.Has("fabric"));
     EXPECT_EQ(scenario.GetText("fabric.chaincode"), "iot-service-platform");
-    EXPECT_EQ(scenario.GetPlatform().GetNodeNames(1),
+    EXPECT_EQ(scenario.GetPoint().Get<PlatformSettings>().GetNodeNames(1),
               (std::vector<std::string>{"provider1",
                                         "application1",
                                         "application2",
@@ -40,7 +43,7 @@ TEST(ScenarioPlatform, WhatIsSaidComesBackAndReadsAgain)
         "workload: { rounds: [{ label: get, operation: getDevice, txNumber: 5,\n"
         "                       rateControl: { type: fixed-rate, opts: { tps: 10 } } }] }\n");
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
-    EXPECT_EQ(scenario.GetPlatform().providers[1].leavesAfter, Minutes(1));
+    EXPECT_EQ(scenario.GetPoint().Get<PlatformSettings>().providers[1].leavesAfter, Minutes(1));
     EXPECT_EQ(Scenario::Parse(Scenario::Parse(LIGHT).ToYaml()).GetCount("workload.clients"), 1U);
 }
 
@@ -90,7 +93,7 @@ TEST(ScenarioPlatform, TopicsLeadToServicesOrOperationsThatThereAre)
     const std::string topics = LIGHT + "  gateways: { count: 1, topics:\n    ";
     const auto scenario = Scenario::Parse(topics + "[{ topic: a/#, service: light },\n"
                                                    "{ topic: '#', operation: getAllDevices }] }\n");
-    EXPECT_EQ(scenario.GetPlatform().topics.at(1).operation, "getAllDevices");
+    EXPECT_EQ(scenario.GetPoint().Get<PlatformSettings>().topics.at(1).operation, "getAllDevices");
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_EQ(ErrorOf(topics + "{ topic: a, service: lihgt } }\n"),
               "f.yaml:4: platform.gateways.topics[].service: expected a service that a provider "
@@ -163,5 +166,5 @@ TEST(ScenarioPlatform, ItsGroupsCanBeSwept)
         Scenario::Parse(LIGHT + "  applications: { service: light }\n"
                                 "sweep: { platform.applications.count: [1, 9] }\n");
     const auto point = scenario.AtPoint({{"platform.applications.count", "9"}});
-    EXPECT_EQ(point.GetPlatform().applications.at(0).count, 9U);
+    EXPECT_EQ(point.GetPoint().Get<PlatformSettings>().applications.at(0).count, 9U);
 }

@@ -6,6 +6,9 @@
 
 #include "scenario-ledger-support.h"
 
+#include "ns3/diagnostic-code.h"
+#include "ns3/ineffective-keys.h"
+
 #include <gtest/gtest.h>
 #include <string>
 #include <utility>

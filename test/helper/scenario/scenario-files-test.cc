@@ -7,6 +7,8 @@
 #include "scenario-test-support.h"
 
 #include "ns3/input-file.h"
+#include "ns3/scenario-point.h"
+#include "ns3/traffic-section.h"
 
 #include <filesystem>
 #include <fstream>
@@ -103,7 +105,7 @@ TEST_F(ScenarioFiles, ThatASweepNamesAreBesideTheScenario)
     const auto getLast = [](const Scenario& swept) {
         const auto point =
             swept.AtPoint({{"traffic.publishers.times", swept.GetAxes()[0].values[1]}});
-        return point.GetTraffic().publishers.at(0).times.back();
+        return point.GetPoint().Get<TrafficSettings>().publishers.at(0).times.back();
     };
     EXPECT_EQ(scenario.GetAxes()[0].values[1], "sensor2.txt") << "as it was written";
     EXPECT_EQ(getLast(scenario), Seconds(3));
@@ -148,7 +150,8 @@ TEST_F(ScenarioFiles, RecordedTimesMayBeLargeButNotMissing)
     Write("empty.txt", "");
     const std::string yaml = "traffic: { publishers: { times: ";
     const auto scenario = Scenario::Load(Write("s.yaml", yaml + "large.txt } }\n"));
-    EXPECT_EQ(scenario.GetTraffic().publishers[0].times.size(), large.size() / line.size());
+    EXPECT_EQ(scenario.GetPoint().Get<TrafficSettings>().publishers[0].times.size(),
+              large.size() / line.size());
     EXPECT_EQ(
         ErrorOfFile(Write("s.yaml", yaml + "empty.txt } }\n")),
         "empty.txt:1: traffic.publishers[].times: expected a time in seconds in each line, got "

@@ -8,6 +8,8 @@
 
 #include "scenario-ledger-support.h"
 
+#include "ns3/diagnostic-code.h"
+
 #include <gtest/gtest.h>
 #include <string>
 #include <vector>

@@ -6,6 +6,10 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/key-verification-section.h"
+#include "ns3/network-section.h"
+#include "ns3/scenario-point.h"
+
 #include <fnmatch.h>
 #include <set>
 #include <string>
@@ -130,14 +134,14 @@ TEST(Scenario, ReadsPairsAndFaults)
     const Scenario scenario =
         Scenario::Parse("keyVerification: { devices: 4, pairs: [[1, 3], [4, 2]] }\n"
                         "faults: [{ type: tamper-key, at: 2s, device: 1, target: 3 }]\n");
-    ASSERT_EQ(scenario.GetPairs().size(), 2u);
-    EXPECT_EQ(scenario.GetPairs()[1].sender, 4u);
-    EXPECT_EQ(scenario.GetPairs()[1].recipient, 2u);
-    ASSERT_EQ(scenario.GetFaults().size(), 1u);
-    EXPECT_EQ(scenario.GetFaults()[0].type, "tamper-key");
-    EXPECT_EQ(scenario.GetFaults()[0].at, Seconds(2));
-    EXPECT_EQ(scenario.GetFaults()[0].device, 1u);
-    EXPECT_EQ(scenario.GetFaults()[0].target, 3u);
+    ASSERT_EQ(scenario.GetPoint().Get<KeySettings>().pairs.size(), 2u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().pairs[1].sender, 4u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().pairs[1].recipient, 2u);
+    ASSERT_EQ(scenario.GetPoint().Get<KeySettings>().faults.size(), 1u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults[0].type, "tamper-key");
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults[0].at, Seconds(2));
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults[0].device, 1u);
+    EXPECT_EQ(scenario.GetPoint().Get<KeySettings>().faults[0].target, 3u);
 }
 
 TEST(Scenario, ReadsAttacksFromNodesOfTheirOwn)
@@ -150,7 +154,7 @@ TEST(Scenario, ReadsAttacksFromNodesOfTheirOwn)
                              "  - { type: flood, message: connect, rate: 20, payload: 2KB }\n"
                              "  - { type: revoked-certificate, at: 5s }\n";
     const Scenario scenario = Scenario::Parse(text);
-    const auto& faults = scenario.GetFaults();
+    const auto& faults = scenario.GetPoint().Get<KeySettings>().faults;
 
     ASSERT_EQ(faults.size(), 5u);
     EXPECT_EQ(CountAttackers(faults), 4u);
@@ -194,7 +198,7 @@ TEST(Scenario, ReadsCompromisedDevicesAndBrokers)
         "      forgeAnswers: true }\n"
         "  - { type: tamper-key, device: 1, target: 3, replacement: attacker }\n";
     const Scenario scenario = Scenario::Parse(text);
-    const auto& faults = scenario.GetFaults();
+    const auto& faults = scenario.GetPoint().Get<KeySettings>().faults;
     ASSERT_EQ(faults.size(), 5u);
     EXPECT_EQ(faults[0].devices.Of(20), 6u);
     EXPECT_EQ(faults[0].devices.Of(12), 4u); // 3.6
@@ -236,7 +240,9 @@ TEST(Scenario, NodesWithoutAHostOfTheirOwnRunOnThatOfTheirRole)
                         "hosts:\n"
                         "  device: { cores: 4 }\n"
                         "  gateway: { nodes: [broker, \"device1*\"], cores: 2, shared: true }\n");
-    const auto find = [&](const std::string& node) { return FindHost(scenario.GetHosts(), node); };
+    const auto find = [&](const std::string& node) {
+        return FindHost(scenario.GetPoint().Get<NetworkSettings>().hosts, node);
+    };
     EXPECT_EQ(find("broker").name, "gateway");
     EXPECT_EQ(find("device1").name, "gateway");
     EXPECT_EQ(find("device12").name, "gateway");
@@ -253,11 +259,13 @@ TEST(Scenario, MachinesMayUseSomethingAllTheTime)
         Scenario::Parse("keyVerification: { devices: 3 }\n"
                         "hosts: { broker: { background: { memory: 2GB, sending: 1Mbps } } }\n");
 
-    const auto broker = FindHost(scenario.GetHosts(), "broker").background;
+    const auto broker =
+        FindHost(scenario.GetPoint().Get<NetworkSettings>().hosts, "broker").background;
     EXPECT_EQ(broker.memory, 2'147'483'648U);
     EXPECT_EQ(broker.sending, DataRate("1Mbps"));
     EXPECT_EQ(broker.writing.GetBitRate(), 0U);
-    EXPECT_TRUE(FindHost(scenario.GetHosts(), "device1").background.IsNothing());
+    EXPECT_TRUE(FindHost(scenario.GetPoint().Get<NetworkSettings>().hosts, "device1")
+                    .background.IsNothing());
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_ERROR(MINIMAL + "hosts:\n  device: { background: { memory: much } }\n",
                  "f.yaml:3: hosts.device.background.memory: expected a size");
@@ -307,8 +315,8 @@ TEST(Scenario, ReadsLinksOfSomeNodes)
 {
     const Scenario scenario = Scenario::Parse(
         MINIMAL + "network: { links: [{ nodes: \"device[12]\", delay: 80ms, loss: 0.01 }] }\n");
-    ASSERT_EQ(scenario.GetLinks().size(), 1u);
-    const auto& link = scenario.GetLinks()[0];
+    ASSERT_EQ(scenario.GetPoint().Get<NetworkSettings>().links.size(), 1u);
+    const auto& link = scenario.GetPoint().Get<NetworkSettings>().links[0];
     EXPECT_TRUE(link.nodes.Matches("device2"));
     EXPECT_FALSE(link.nodes.Matches("device3"));
     EXPECT_EQ(link.delay, MilliSeconds(80));
@@ -325,13 +333,16 @@ TEST(Scenario, SomeNodesHavePacketsAndTheRestHasNone)
     const Scenario scenario = Scenario::Parse(
         MINIMAL + "network: { links: [{ nodes: \"device*\", fidelity: message },\n"
                   "  { nodes: device2, fidelity: packet }, { nodes: device2, delay: 1ms }] }\n");
-    const auto hasPackets = [links = scenario.GetLinks()](const std::string& node) {
-        return HasPackets(links, "packet", node);
-    };
+    const auto hasPackets =
+        [links = scenario.GetPoint().Get<NetworkSettings>().links](const std::string& node) {
+            return HasPackets(links, "packet", node);
+        };
     EXPECT_TRUE(hasPackets("broker"));
     EXPECT_FALSE(hasPackets("device1"));
     EXPECT_TRUE(hasPackets("device2"));
-    EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).GetLinks()[0].fidelity, "message");
+    EXPECT_EQ(
+        Scenario::Parse(scenario.ToYaml()).GetPoint().Get<NetworkSettings>().links[0].fidelity,
+        "message");
     EXPECT_ERROR(MINIMAL + "network:\n  links:\n    - { nodes: broker, fidelity: byte }\n",
                  "f.yaml:4: network.links[].fidelity: expected one of packet, message, got 'byte'");
 }
@@ -345,9 +356,10 @@ TEST(Scenario, SitesNeedADelayBetweenAllAndAPlaceForEveryNode)
     };
     const Scenario scenario =
         Scenario::Parse(sites("\"device*\"", "[[0, 120ms], [120ms, 0ms]]"), "f.yaml");
-    EXPECT_EQ(scenario.GetDelays()[0][1], MilliSeconds(120));
-    EXPECT_EQ(FindSite(scenario.GetSites(), "device1"), 0u); // the first that matches
-    EXPECT_EQ(FindSite(scenario.GetSites(), "device4"), 1u);
+    EXPECT_EQ(scenario.GetPoint().Get<NetworkSettings>().delays[0][1], MilliSeconds(120));
+    EXPECT_EQ(FindSite(scenario.GetPoint().Get<NetworkSettings>().sites, "device1"),
+              0u); // the first that matches
+    EXPECT_EQ(FindSite(scenario.GetPoint().Get<NetworkSettings>().sites, "device4"), 1u);
     EXPECT_ERROR(sites("device2", "[[0ms, 1ms], [1ms, 0ms]]"),
                  "f.yaml:6: network.topology.sites: expected a site for every node, "
                  "got 'no site for device3'");

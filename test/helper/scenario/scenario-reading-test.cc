@@ -7,6 +7,9 @@
 #include "scenario-test-support.h"
 
 #include "ns3/double.h"
+#include "ns3/key-verification-section.h"
+#include "ns3/network-section.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/tree-topology.h"
 #include "ns3/uinteger.h"
@@ -336,9 +339,9 @@ TEST(Scenario, ToYamlReadsBackAsTheSame)
     EXPECT_EQ(again.ToYaml(), yaml);
     EXPECT_EQ(again.GetName(), "yes: no");
     EXPECT_EQ(again.GetSize("keyVerification.payload"), 1048576u);
-    EXPECT_EQ(again.GetFaults()[0].at, MilliSeconds(1500));
-    EXPECT_EQ(again.GetLinks()[0].rate->GetBitRate(), 1'000'000u);
-    EXPECT_EQ(again.GetHosts()[0].speed, 0.1);
+    EXPECT_EQ(again.GetPoint().Get<KeySettings>().faults[0].at, MilliSeconds(1500));
+    EXPECT_EQ(again.GetPoint().Get<NetworkSettings>().links[0].rate->GetBitRate(), 1'000'000u);
+    EXPECT_EQ(again.GetPoint().Get<NetworkSettings>().hosts[0].speed, 0.1);
     EXPECT_EQ(again.GetAxes()[0].key, "network.link.loss");
     EXPECT_NE(yaml.find("    delay: 5ms\n"), std::string::npos) << "defaults are filled in";
 }

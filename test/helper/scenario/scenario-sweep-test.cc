@@ -6,6 +6,10 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/key-verification-section.h"
+#include "ns3/network-section.h"
+#include "ns3/scenario-point.h"
+
 #include <vector>
 
 using namespace ns3;
@@ -65,7 +69,7 @@ TEST(Scenario, SweepStandsForEveryCombination)
     EXPECT_EQ(point.GetCount("keyVerification.devices"), 10u);
     EXPECT_EQ(point.GetCount("keyVerification.rounds"), 1u);
     EXPECT_EQ(point.GetTime("network.link.delay"), Time());
-    EXPECT_EQ(point.GetPairs()[0].recipient, 3u);
+    EXPECT_EQ(point.GetPoint().Get<KeySettings>().pairs[0].recipient, 3u);
 }
 
 TEST(Scenario, SweepIsCheckedWhenItIsRead)
@@ -128,7 +132,7 @@ TEST(Scenario, SetReplacesAndChecksAtOnce)
     scenario.Set("keyVerification.devices", "7");
     EXPECT_EQ(scenario.GetCount("keyVerification.devices"), 7u);
     scenario.Set("hosts.device.cores", "3");
-    EXPECT_EQ(FindHost(scenario.GetHosts(), "device1").cores, 3u);
+    EXPECT_EQ(FindHost(scenario.GetPoint().Get<NetworkSettings>().hosts, "device1").cores, 3u);
     scenario.Set("network.link", "{ delay: 9ms }");
     EXPECT_EQ(scenario.GetTime("network.link.delay"), MilliSeconds(9));
     scenario.Set("keyVerification.pairs", "[[1, 7]]");

@@ -6,6 +6,9 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/network-section.h"
+#include "ns3/platform-section.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section-description.h"
 
@@ -103,7 +106,7 @@ TEST(SectionDescription, TheNameOfAHostMayEndLikeAKey)
 {
     const auto scenario = Scenario::Parse(MINIMAL + "hosts: { edge.disk: { nodes: device1 } }");
 
-    EXPECT_EQ(scenario.GetHosts().front().name, "edge.disk");
+    EXPECT_EQ(scenario.GetPoint().Get<NetworkSettings>().hosts.front().name, "edge.disk");
 }
 
 TEST(SectionDescription, ASweepIsPrintedWithTheRulesOfItsGateways)
@@ -112,7 +115,12 @@ TEST(SectionDescription, ASweepIsPrintedWithTheRulesOfItsGateways)
         Scenario::Parse("platform:\n  providers: { services: log }\n  gateways: { count: 1, "
                         "topics: { topic: 'plant/#', service: log } }\nsweep: { seed: [1, 2] }\n");
 
-    EXPECT_EQ(Scenario::Parse(sweep.ToYaml()).AtPoint({}).GetPlatform().topics.size(), 1U);
+    EXPECT_EQ(Scenario::Parse(sweep.ToYaml())
+                  .AtPoint({})
+                  .GetPoint()
+                  .Get<PlatformSettings>()
+                  .topics.size(),
+              1U);
 }
 
 } // namespace

@@ -6,6 +6,9 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/platform-section.h"
+#include "ns3/scenario-point.h"
+
 using namespace ns3;
 using namespace ns3::iotledger;
 
@@ -27,8 +30,8 @@ TEST(ScenarioStorage, WhatIsSaidComesBackAndReadsAgain)
                                           "  applications: { service: speech, data: objects, "
                                           "sealed: true }\n");
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
-    EXPECT_EQ(scenario.GetPlatform().providers[0].asks, "light");
-    EXPECT_TRUE(scenario.GetPlatform().applications[0].UsesStore());
+    EXPECT_EQ(scenario.GetPoint().Get<PlatformSettings>().providers[0].asks, "light");
+    EXPECT_TRUE(scenario.GetPoint().Get<PlatformSettings>().applications[0].UsesStore());
 }
 
 TEST(ScenarioStorage, DataNeedsAStoreThatItsUsersReach)

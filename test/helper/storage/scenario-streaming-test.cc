@@ -6,6 +6,9 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/scenario-point.h"
+#include "ns3/storage-sections.h"
+
 using namespace ns3;
 using namespace ns3::iotledger;
 
@@ -25,11 +28,11 @@ TEST(ScenarioStreaming, WhatIsSaidComesBackAndReadsAgain)
                         "hosts: { camera: { cores: 1 } }\n"
                         "traffic: { publishers: { count: 1 } }\n"); // by a broker, without gateways
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
-    ASSERT_EQ(scenario.GetCameras().size(), 1U);
-    EXPECT_EQ(scenario.GetCameras()[0].count, 2U);
-    EXPECT_EQ(scenario.GetPlatform().GetProviders("streaming"),
+    ASSERT_EQ(scenario.GetPoint().Get<StreamingSettings>().cameras.size(), 1U);
+    EXPECT_EQ(scenario.GetPoint().Get<StreamingSettings>().cameras[0].count, 2U);
+    EXPECT_EQ(scenario.GetPoint().Get<PlatformSettings>().GetProviders("streaming"),
               (std::vector<std::string>{"provider1"}));
-    EXPECT_EQ(scenario.GetPlatform().GetStorage("crystal ball"), "streaming");
+    EXPECT_EQ(scenario.GetPoint().Get<PlatformSettings>().GetStorage("crystal ball"), "streaming");
 }
 
 TEST(ScenarioStreaming, CamerasCanBeSwept)
@@ -37,7 +40,8 @@ TEST(ScenarioStreaming, CamerasCanBeSwept)
     const auto scenario = Scenario::Parse(
         SERVER + CAMERAS + "sweep: { storage.streaming.cameras.bitRate: [1Mbps, 4Mbps] }\n");
     const auto point = scenario.AtPoint({{"storage.streaming.cameras.bitRate", "4Mbps"}});
-    EXPECT_EQ(point.GetCameras().at(0).fields.at("bitRate"), "4Mbps");
+    EXPECT_EQ(point.GetPoint().Get<StreamingSettings>().cameras.at(0).fields.at("bitRate"),
+              "4Mbps");
 }
 
 TEST(ScenarioStreaming, WhatLacksItsOtherHalfIsRefused)

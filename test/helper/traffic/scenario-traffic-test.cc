@@ -6,6 +6,9 @@
 
 #include "scenario-test-support.h"
 
+#include "ns3/scenario-point.h"
+#include "ns3/traffic-section.h"
+
 #include <filesystem>
 #include <fstream>
 
@@ -16,7 +19,7 @@ TEST(ScenarioTraffic, OneGroupNeedsNoList)
 {
     const auto scenario = Scenario::Parse(
         "traffic: { publishers: { count: 40, topic: 'plant/{node}', interval: 5s } }");
-    const auto& traffic = scenario.GetTraffic();
+    const auto& traffic = scenario.GetPoint().Get<TrafficSettings>();
     ASSERT_EQ(traffic.publishers.size(), 1U);
     EXPECT_EQ(traffic.publishers[0].count, 40U);
     EXPECT_EQ(traffic.publishers[0].GetTopic("publisher7"), "plant/publisher7");
@@ -35,7 +38,8 @@ TEST(ScenarioTraffic, WhatIsSaidComesBackAndReadsAgain)
                         "  subscribers: [{ topics: [telemetry/+], qos: 2 }, { count: 3 }]\n"
                         "mqtt: { qos: 1 }\n");
     EXPECT_EQ(Scenario::Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
-    EXPECT_EQ(scenario.GetTraffic().publishers[1].fields.at("qos"), "1") << "that of mqtt";
+    EXPECT_EQ(scenario.GetPoint().Get<TrafficSettings>().publishers[1].fields.at("qos"), "1")
+        << "that of mqtt";
 }
 
 TEST(ScenarioTraffic, MistakesAreNamed)
@@ -92,8 +96,8 @@ TEST(ScenarioTraffic, FieldsOfTheOnlyGroupCanBeSwept)
     const auto scenario = Scenario::Parse("traffic: { publishers: { interval: 5s } }\n"
                                           "sweep: { traffic.publishers.count: [10, 100] }\n");
     const auto point = scenario.AtPoint({{"traffic.publishers.count", "100"}});
-    EXPECT_EQ(point.GetTraffic().publishers.at(0).count, 100U);
-    EXPECT_EQ(point.GetTraffic().publishers.at(0).fields.at("interval"), "5s");
+    EXPECT_EQ(point.GetPoint().Get<TrafficSettings>().publishers.at(0).count, 100U);
+    EXPECT_EQ(point.GetPoint().Get<TrafficSettings>().publishers.at(0).fields.at("interval"), "5s");
     EXPECT_ERROR(
         "traffic: { publishers: [{ count: 1 }, { count: 2 }] }\n"
         "sweep: { traffic.publishers.count: [10, 100] }\n",
@@ -116,7 +120,7 @@ TEST(ScenarioTraffic, TimesComeFromAFile)
     const auto path = (std::filesystem::temp_directory_path() / "iot-ledger-times.txt").string();
     std::ofstream(path) << "0.5\n2\n";
     const std::string yaml = "traffic: { publishers: { times: " + path + " } }\n";
-    EXPECT_EQ(Scenario::Parse(yaml).GetTraffic().publishers[0].times,
+    EXPECT_EQ(Scenario::Parse(yaml).GetPoint().Get<TrafficSettings>().publishers[0].times,
               (std::vector<Time>{MilliSeconds(500), Seconds(2)}));
     std::ofstream(path) << "2\n1\n";
     EXPECT_EQ(ErrorOf(yaml),

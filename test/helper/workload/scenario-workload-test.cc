@@ -6,8 +6,10 @@
 
 #include "scenario-ledger-support.h"
 
+#include "ns3/fabric-section.h"
 #include "ns3/ledger-course.h"
 #include "ns3/nstime.h"
+#include "ns3/scenario-point.h"
 #include "ns3/workload-run.h"
 
 #include <filesystem>
@@ -48,12 +50,17 @@ TEST(ScenarioLedger, ARoundMayPrepareOthersWithoutBeingReported)
                "rateControl: { type: fixed-rate }" +
                report + " }] }\n";
     };
-    EXPECT_TRUE(Parse(round("")).GetLedger().workload.rounds.at(0).isReported);
-    EXPECT_TRUE(Parse(round(", report: true")).GetLedger().workload.rounds.at(0).isReported);
+    EXPECT_TRUE(Parse(round("")).GetPoint().Get<LedgerSettings>().workload.rounds.at(0).isReported);
+    EXPECT_TRUE(Parse(round(", report: true"))
+                    .GetPoint()
+                    .Get<LedgerSettings>()
+                    .workload.rounds.at(0)
+                    .isReported);
 
     const auto silent = Parse(round(", report: false"));
-    EXPECT_FALSE(silent.GetLedger().workload.rounds.at(0).isReported);
-    EXPECT_FALSE(Parse(silent.ToYaml()).GetLedger().workload.rounds.at(0).isReported);
+    EXPECT_FALSE(silent.GetPoint().Get<LedgerSettings>().workload.rounds.at(0).isReported);
+    EXPECT_FALSE(
+        Parse(silent.ToYaml()).GetPoint().Get<LedgerSettings>().workload.rounds.at(0).isReported);
     EXPECT_EQ(ErrorOf(round(", report: maybe")),
               "f.yaml:2: workload.rounds[].report: expected true or false, got 'maybe'");
 }
@@ -118,7 +125,9 @@ TEST(ScenarioLedger, RoundsMayComeFromACaliperFile)
     const CaliperFolder folder;
     const auto scenario = folder.Load("  modules: { lib/create.js: CreateAsset }\n");
 
-    EXPECT_EQ(scenario.GetLedger().workload.rounds.at(0).operations.count("CreateAsset"), 1u);
+    EXPECT_EQ(scenario.GetPoint().Get<LedgerSettings>().workload.rounds.at(0).operations.count(
+                  "CreateAsset"),
+              1u);
     EXPECT_EQ(scenario.GetCount("workload.workers"), 2U);
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     const auto bench = folder.GetPath("bench.yaml");
@@ -140,7 +149,8 @@ TEST(ScenarioLedger, ACaliperFilesClientsAreItsWorkersUnlessTheScenarioSaysOther
     const auto scenario = load("");
     EXPECT_EQ(scenario.GetCount("workload.clients"), 2U); // test.workers.number
     EXPECT_EQ(scenario.GetCount("workload.identities"), 1U);
-    EXPECT_EQ(scenario.GetLedger().gateways, std::vector<std::string>{"peer1.org1"});
+    EXPECT_EQ(scenario.GetPoint().Get<LedgerSettings>().gateways,
+              std::vector<std::string>{"peer1.org1"});
     EXPECT_EQ(scenario.GetText("workload.connections"), "caliper");
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
 
@@ -148,7 +158,7 @@ TEST(ScenarioLedger, ACaliperFilesClientsAreItsWorkersUnlessTheScenarioSaysOther
                               "  gateways: [peer1.org1, peer2.org1]\n");
     EXPECT_EQ(written.GetCount("workload.clients"), 8U);
     EXPECT_EQ(written.GetCount("workload.identities"), 4U);
-    EXPECT_EQ(written.GetLedger().gateways.size(), 2U);
+    EXPECT_EQ(written.GetPoint().Get<LedgerSettings>().gateways.size(), 2U);
     EXPECT_EQ(written.GetText("workload.connections"), "lasting");
 
     const auto both = load("  gateways: [peer1.org1, peer1.org2, peer2.org2]\n");
@@ -227,7 +237,9 @@ TEST(ScenarioLedger, RoundsAreSweptAsAWhole)
 
     ASSERT_EQ(scenario.GetAxes().size(), 1U);
     const auto point = scenario.AtPoint({{"workload.rounds", scenario.GetAxes()[0].values.at(1)}});
-    EXPECT_EQ(point.GetLedger().workload.rounds.at(0).operations.count("ReadAsset"), 1u);
+    EXPECT_EQ(
+        point.GetPoint().Get<LedgerSettings>().workload.rounds.at(0).operations.count("ReadAsset"),
+        1u);
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_EQ(ErrorOf(start + round("CreateAsset") + ", " + round("Creat") + "]\n").substr(0, 54),
               "f.yaml:4: workload.rounds[].operation: expected one of");

@@ -13,6 +13,7 @@
 #include "ns3/mqtt-codec.h"
 #include "ns3/mtp-message.h"
 #include "ns3/mtp-topic.h"
+#include "ns3/scenario-quantity.h"
 
 #include <gtest/gtest.h>
 #include <set>

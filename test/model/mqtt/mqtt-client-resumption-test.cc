@@ -173,32 +173,3 @@ TEST(MqttClientSession, ReleasesTheLastMessageOfAPacketIdOnce)
     EXPECT_EQ(session.Release(7).value().publish.topic, "new");
     EXPECT_FALSE(session.Release(7));
 }
-
-// mosquitto 2.0.11, src/persist_write.c: messages in flight and queued, in both directions.
-TEST(MqttClientSession, SavesItsMessagesWithTheirStates)
-{
-    MqttClientSession session;
-    session.SetSendMaximum(2);
-    session.Begin(MakeConnect(V3, false));
-    session.Open(MakeConnack(false));
-    session.Subscribe({0, {{"f", 0}}}, nullptr);
-    for (const uint8_t qos : {1, 2, 1})
-    {
-        session.Publish({"t", SharedBytes(), qos}, nullptr);
-    }
-    while (session.Next())
-    {
-    }
-    HandlePacket(session, "50 02 0003");
-    session.Hold({{"in", SharedBytes(), 2, false, false, 7}});
-
-    auto saved = session.Save();
-    saved.Begin(MakeConnect(V3, false));
-    saved.Open(MakeConnack(true));
-
-    EXPECT_EQ(NextHex(saved), Hex("3a 05 0001't' 0002"));
-    EXPECT_EQ(NextHex(saved), Hex("62 02 0003"));
-    EXPECT_EQ(NextHex(saved), Hex("32 05 0001't' 0004"));
-    EXPECT_EQ(saved.GetInFlight(), 3u);
-    EXPECT_TRUE(saved.Release(7));
-}

@@ -12,6 +12,7 @@
 #include "ns3/fabric-ledger.h"
 #include "ns3/fabric-network.h"
 #include "ns3/names.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
 #include "ns3/star-topology.h"
 #include "ns3/tcp-transport.h"

@@ -11,6 +11,8 @@
 #include "ns3/ipv4.h"
 #include "ns3/names.h"
 #include "ns3/packet-capture.h"
+#include "ns3/queue-coordinator.h"
+#include "ns3/queue-leadership.h"
 #include "ns3/queue-network.h"
 #include "ns3/simulator.h"
 #include "ns3/star-topology.h"

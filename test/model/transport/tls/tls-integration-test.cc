@@ -15,6 +15,7 @@
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client.h"
 #include "ns3/point-to-point-helper.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/tls-provisioning.h"
 #include "ns3/tls-record.h"
 #include "ns3/uinteger.h"

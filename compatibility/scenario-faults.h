@@ -1,1 +1,0 @@
-#include "ns3/released-scenario.h"
