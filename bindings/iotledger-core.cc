@@ -17,7 +17,6 @@
 #include "ns3/cause-code.h"
 #include "ns3/needed-components.h"
 #include "ns3/nghttp2-version.h"
-#include "ns3/released-defaults.h"
 #include "ns3/run-activity.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -231,7 +230,6 @@ DescribeKey(const ScenarioKey& key)
     row["single"] = single ? GetFormName(*single) : "";
     row["alone"] = key.CanStandAlone();
     row["default"] = key.GetDefault();
-    row["released"] = GetReleasedDefaults(key.GetName());
     row["range"] = key.GetRange();
     row["choices"] = key.GetChoices();
     row["own"] = key.GetOwnKind();
@@ -468,11 +466,13 @@ PYBIND11_MODULE(_core, m)
                     py::arg("path"),
                     py::arg("yaml"),
                     py::arg("source"),
- overrides, Locked())
+                    overrides,
+                    Locked())
         .def_static("parse",
                     &Scenario::Parse,
                     py::arg("yaml"),
-                    py::arg("source") = "text", overrides,
+                    py::arg("source") = "text",
+                    overrides,
                     Locked())
         .def("set",
              &Scenario::Set,
@@ -510,13 +510,19 @@ PYBIND11_MODULE(_core, m)
         .def_property_readonly("axes", &Scenario::GetAxes)
         .def_property_readonly("repetitions", &Scenario::GetRepetitions)
         .def_property_readonly("warnings", &Scenario::GetWarnings)
-        .def_property_readonly("diagnostics", &Scenario::GetDiagnostics, py::return_value_policy::copy)
-        .def_property_readonly("messages",
-                               [](const Scenario& scenario) { return scenario.GetWork().messages; })
+        .def_property_readonly("diagnostics",
+                               &Scenario::GetDiagnostics,
+                               py::return_value_policy::copy)
+        .def_property_readonly(
+            "messages",
+            [](const Scenario& scenario) { return scenario.GetPoint().GetWork().messages; })
         .def_property_readonly(
             "transactions",
-            [](const Scenario& scenario) { return scenario.GetWork().transactions; })
-        .def_property_readonly("own_parts", [](const Scenario& scenario) { return PackOwnParts(scenario.GetPoint().GetOwnParts()); })
+            [](const Scenario& scenario) { return scenario.GetPoint().GetWork().transactions; })
+        .def_property_readonly("own_parts",
+                               [](const Scenario& scenario) {
+                                   return PackOwnParts(scenario.GetPoint().GetOwnParts());
+                               })
         .def_property_readonly(
             "components",
             [](const Scenario& scenario) { return ListComponents(scenario.GetPoint()); })

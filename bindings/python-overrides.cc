@@ -15,9 +15,11 @@
 #include "ns3/energy-figures.h"
 #include "ns3/key-places.h"
 #include "ns3/key-relief.h"
+#include "ns3/scenario-migration.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/sweep-points.h"
 #include "ns3/sweep-warnings.h"
 
 #include <pybind11/stl.h>
@@ -132,6 +134,31 @@ FindSupplyVoltage(const Scenario& scenario, const std::string& section, const st
     return std::nullopt;
 }
 
+using Edit = std::pair<KeyPath, std::optional<std::string>>; //!< a place, and its new YAML if any
+
+/// @return the edits with which MigrateScenario changes a text, and what ListChosenKeys finds then.
+std::pair<std::vector<Edit>, std::set<std::string>>
+Migrate(const std::string& yaml, const std::string& file, const std::optional<std::string>& version)
+{
+    const auto stored = ReadYaml(yaml, {file, 1});
+    auto migrated = stored;
+    MigrateScenario(migrated, version);
+    auto chosen = ListChosenKeys(migrated);
+    migrated.Put("format", ScenarioValue::MakeScalar(std::to_string(GetScenarioFormat())));
+    std::vector<Edit> edits;
+    for (const auto& place : FindDifferences(stored, migrated))
+    {
+        const ScenarioValue* value = &migrated;
+        for (const auto& step : place) // only the last one may be missing
+        {
+            const auto* field = std::get_if<std::string>(&step);
+            value = field ? value->Find(*field) : &value->items[std::get<std::size_t>(step)];
+        }
+        edits.emplace_back(place, value ? std::optional(WriteYamlLine(*value)) : std::nullopt);
+    }
+    return {std::move(edits), std::move(chosen)};
+}
+
 } // namespace
 
 void
@@ -189,6 +216,14 @@ BindKeyPlaces(py::module_& module)
                py::arg("name"),
                Locked(),
                "The voltage [V] that converts the currents of an entry of hosts or wifi, or None.");
+    module.def("migrate_scenario",
+               &Migrate,
+               py::arg("yaml"),
+               py::arg("file"),
+               py::arg("version"),
+               Locked(),
+               "The edits that give a stored scenario today's format, and its keys that did not "
+               "have their defaults. Without a version, the result around the file tells it.");
     BindKeyRelief(module);
     BindQuantities(module);
 }

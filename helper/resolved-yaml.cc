@@ -8,7 +8,6 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/input-file.h"
-#include "ns3/released-defaults.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
@@ -219,20 +218,6 @@ class ResolvedWriter
 };
 
 } // namespace
-
-ScenarioValue
-PrintResolved(const ScenarioPoint& point, const ScenarioValue* sweep)
-{
-    auto printed = point.Print(sweep);
-    KeepFormerBrokerCosts(printed);
-    return printed;
-}
-
-std::string
-WriteResolvedYaml(const ScenarioPoint& point)
-{
-    return WriteResolvedYaml(point, PrintResolved(point));
-}
 
 std::string
 WriteResolvedYaml(const ScenarioPoint& point, const ScenarioValue& printed)

@@ -17,10 +17,6 @@ namespace iotledger
 class ScenarioPoint;
 struct ScenarioValue;
 
-/// @return a scenario with all defaults, which means the same when it is read again.
-/// @param sweep as ScenarioPoint::Print takes it @ingroup iot-ledger
-ScenarioValue PrintResolved(const ScenarioPoint& point, const ScenarioValue* sweep = nullptr);
-
 /**
  * @ingroup iot-ledger
  * @brief Writes a scenario as results store it.
@@ -28,12 +24,10 @@ ScenarioValue PrintResolved(const ScenarioPoint& point, const ScenarioValue* swe
  * The layout is that of WriteYamlBlock. Text that a YAML reader with types would take for a number
  * or a truth value is quoted, such as the user name 007.
  *
+ * @param printed the keys, which stand for those of @p point
  * @throws ScenarioError if the text would be too large to be read again, as can happen with the
  * contents of other files in it. The error names the largest key, and where the user has set it.
  */
-std::string WriteResolvedYaml(const ScenarioPoint& point);
-
-/// Does the same for the keys in @p printed, which stand for those of @p point.
 std::string WriteResolvedYaml(const ScenarioPoint& point, const ScenarioValue& printed);
 
 } // namespace iotledger

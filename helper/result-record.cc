@@ -8,8 +8,8 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/omission-list.h"
-#include "ns3/resolved-yaml.h"
 #include "ns3/rng-seed-manager.h"
+#include "ns3/scenario-migration.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/write-error.h"
@@ -34,8 +34,6 @@ namespace iotledger
 {
 namespace
 {
-
-constexpr int RECORD_FORMAT = 1; //!< a higher one tells a reader that it cannot read the record
 
 using JsonMembers = std::vector<std::pair<std::string, std::string>>; //!< names and JSON texts
 
@@ -132,7 +130,7 @@ ToJsonDiagnostic(const Diagnostic& diagnostic)
 void
 WriteRecordFile(const std::string& path, JsonMembers members)
 {
-    members.emplace(members.begin(), "format", std::to_string(RECORD_FORMAT));
+    members.emplace(members.begin(), "format", std::to_string(GetScenarioFormat()));
     // Processes with different values of --RngRun may share a folder.
     const auto temporary = path + "." + std::to_string(getpid()) + ".part";
     std::ofstream file(temporary, std::ios::binary);
@@ -272,7 +270,7 @@ ResultRecorder::Run(const Scenario& point,
     WriteRecordFile(path,
                     {
                         {"sweep", ToJsonString(m_id)},
-                        {"scenario", ToJsonString(WriteResolvedYaml(point.GetPoint()))},
+                        {"scenario", ToJsonString(point.ToYaml())},
                         {"run", std::to_string(run)},
                         {"written", ToJsonArray(m_written, ToJsonString)},
                         {"profileDigests", ToJsonTexts(statistics.profileDigests)},

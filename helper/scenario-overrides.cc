@@ -8,7 +8,6 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/key-editor.h"
-#include "ns3/released-defaults.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
@@ -160,7 +159,7 @@ ApplyOverrides(ScenarioValue& written, const std::vector<ScenarioOverride>& over
     }
     ExpandShortForms(written);
     ValuesByType cache;
-    KeyEditor editor(written, cache, ForgetReleasedDefaults);
+    KeyEditor editor(written, cache);
     std::vector<AppliedOverrides> outcomes(overrides.size());
     const auto apply = [&](std::size_t number, bool mayWait) {
         try

@@ -10,15 +10,15 @@
 #include "ns3/input-file.h"
 #include "ns3/key-editor.h"
 #include "ns3/omissions.h"
-#include "ns3/released-defaults.h"
 #include "ns3/resolved-yaml.h"
 #include "ns3/scenario-file.h"
+#include "ns3/scenario-migration.h"
 #include "ns3/scenario-overrides.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/secret-keys.h"
 #include "ns3/section.h"
-#include "ns3/stored-sweep-check.h"
+#include "ns3/stored-files.h"
 #include "ns3/stored-sweep.h"
 #include "ns3/sweep-defaults.h"
 #include "ns3/unused-values.h"
@@ -57,6 +57,13 @@ AddReview(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
     }
 }
 
+/// @return what migrates each file of a scenario. @param warnings gets those of the migrations
+FileMigration
+MigrateInto(std::vector<Diagnostic>& warnings)
+{
+    return [&warnings](ScenarioValue& file) { warnings.append_range(MigrateScenario(file)); };
+}
+
 } // namespace
 
 ScenarioOverride
@@ -83,9 +90,8 @@ Scenario::Scenario(ScenarioValue written)
     }
     ExpandShortForms(m_written);
     ValuesByType cache;
-    KeyEditor(m_written, cache, ForgetReleasedDefaults).SpellOutAxes();
+    KeyEditor(m_written, cache).SpellOutAxes();
     ScenarioValue scenario = m_written;
-    const auto changes = ForgetReleasedDefaults(scenario);
     m_sweep = ScenarioSweep::Read(scenario, errors);
     const bool isPoint = m_sweep.IsPoint();
     const auto relations = isPoint ? ScenarioRelations::CHECKED : ScenarioRelations::IGNORED;
@@ -138,7 +144,7 @@ Scenario::Scenario(ScenarioValue written)
     const auto untaken = unused.GetDiagnostics(m_diagnostics);
     m_diagnostics.insert(m_diagnostics.end(), untaken.begin(), untaken.end());
     for (const auto* more :
-         {&shared.warnings, &std::as_const(reviewed), &omissions.GetDiagnostics(), &changes})
+         {&shared.warnings, &std::as_const(reviewed), &omissions.GetDiagnostics()})
     {
         m_diagnostics.insert(m_diagnostics.end(), more->begin(), more->end());
     }
@@ -148,41 +154,48 @@ Scenario::Scenario(ScenarioValue written)
 Scenario
 Scenario::Load(const std::string& path, const ScenarioOverrides& overrides)
 {
-    return FromRead(ReadScenarioFile(path), overrides);
+    std::vector<Diagnostic> warnings;
+    auto written = ReadScenarioFile(path, MigrateInto(warnings));
+    return FromRead(std::move(written), std::move(warnings), overrides);
 }
 
 Scenario
 Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
-    ScenarioValue written = ReadScenarioFile(path);
+    std::vector<Diagnostic> warnings;
+    auto written = ReadScenarioFile(path, MigrateInto(warnings));
     written.Inherit(ReadScenarioYaml(yaml, {source, 0}));
-    return FromRead(std::move(written), overrides);
+    return FromRead(std::move(written), std::move(warnings), overrides);
 }
 
 Scenario
 Scenario::Parse(const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
-    return FromRead(ReadScenarioText(yaml, source), overrides);
+    std::vector<Diagnostic> warnings;
+    auto written = ReadScenarioText(yaml, source, MigrateInto(warnings));
+    return FromRead(std::move(written), std::move(warnings), overrides);
 }
 
 Scenario
-Scenario::FromRead(ScenarioValue written, const ScenarioOverrides& overrides)
+Scenario::FromRead(ScenarioValue written,
+                   std::vector<Diagnostic> warnings,
+                   const ScenarioOverrides& overrides)
 {
-    const auto warning = CheckStoredSweep(written);
+    if (const auto warning = CheckStoredSweep(written))
+    {
+        warnings.push_back(*warning);
+    }
     auto scenario = FromWritten(std::move(written), overrides);
-    scenario.SetFileWarning(warning);
+    scenario.SetFileWarnings(std::move(warnings));
     return scenario;
 }
 
 void
-Scenario::SetFileWarning(const std::optional<Diagnostic>& warning)
+Scenario::SetFileWarnings(std::vector<Diagnostic> warnings)
 {
-    m_fileWarning = warning;
-    if (warning)
-    {
-        m_diagnostics.insert(m_diagnostics.begin(), *warning);
-        m_warnings = ToLines(m_diagnostics);
-    }
+    m_fileWarnings = std::move(warnings);
+    m_diagnostics.insert(m_diagnostics.begin(), m_fileWarnings.begin(), m_fileWarnings.end());
+    m_warnings = ToLines(m_diagnostics);
 }
 
 Scenario
@@ -224,7 +237,7 @@ void
 Scenario::SetAll(const ScenarioOverrides& overrides)
 {
     auto changed = FromWritten(m_written, overrides);
-    changed.SetFileWarning(m_fileWarning);
+    changed.SetFileWarnings(m_fileWarnings);
     *this = std::move(changed);
 }
 
@@ -250,22 +263,23 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
         point.Put(key, swept ? *swept : ReadScenarioYaml(yaml, {"sweep", 0}, key));
     }
     ValuesByType cache;
-    KeyEditor(written, cache, ForgetReleasedDefaults).SetPoint(point.entries);
+    KeyEditor(written, cache).SetPoint(point.entries);
     return Scenario(std::move(written));
 }
 
 std::string
 Scenario::ToYaml() const
 {
+    const auto format = "format: " + std::to_string(GetScenarioFormat()) + "\n";
     if (GetAxes().empty())
     {
-        return WriteResolvedYaml(*m_point);
+        return format + WriteResolvedYaml(*m_point, m_point->Print());
     }
     if (m_sweepYaml.empty())
     {
         m_sweepYaml = WriteStoredSweep(*m_point, m_written, GetRepetitions());
     }
-    return m_sweepYaml;
+    return format + m_sweepYaml;
 }
 
 std::set<std::string>
@@ -328,84 +342,6 @@ DataRate
 Scenario::GetRate(const std::string& key) const
 {
     return m_point->GetRate(key);
-}
-
-const std::vector<HostPlacement>&
-Scenario::GetHosts() const
-{
-    return m_point->Get<NetworkSettings>().hosts;
-}
-
-const std::vector<LinkOverride>&
-Scenario::GetLinks() const
-{
-    return m_point->Get<NetworkSettings>().links;
-}
-
-const std::vector<SiteSpec>&
-Scenario::GetSites() const
-{
-    return m_point->Get<NetworkSettings>().sites;
-}
-
-const DelayMatrix&
-Scenario::GetDelays() const
-{
-    return m_point->Get<NetworkSettings>().delays;
-}
-
-const TopicSettings&
-Scenario::GetTopics() const
-{
-    return m_point->Get<KeySettings>().topics;
-}
-
-const std::vector<TopicPair>&
-Scenario::GetTopicPairs() const
-{
-    return m_point->Get<KeySettings>().topicPairs;
-}
-
-const std::vector<DevicePair>&
-Scenario::GetPairs() const
-{
-    return m_point->Get<KeySettings>().pairs;
-}
-
-const std::vector<Fault>&
-Scenario::GetFaults() const
-{
-    return m_point->Get<KeySettings>().faults;
-}
-
-const TrafficSettings&
-Scenario::GetTraffic() const
-{
-    return m_point->Get<TrafficSettings>();
-}
-
-const PlatformSettings&
-Scenario::GetPlatform() const
-{
-    return m_point->Get<PlatformSettings>();
-}
-
-const std::vector<NodeGroup>&
-Scenario::GetCameras() const
-{
-    return m_point->Get<StreamingSettings>().cameras;
-}
-
-const LedgerSettings&
-Scenario::GetLedger() const
-{
-    return m_point->Get<LedgerSettings>();
-}
-
-const ScenarioWork&
-Scenario::GetWork() const
-{
-    return m_point->GetWork();
 }
 
 const std::vector<Diagnostic>&

@@ -106,9 +106,9 @@ class Scenario
 
     /**
      * @return the scenario with all defaults filled in, as YAML that Parse reads. Scenarios of the
-     * same meaning have the same text: keys are sorted, except for the axes of the sweep, whose
-     * order counts. A sweep leaves out the defaults that depend on a swept key, so that the text
-     * has the same points. To find these, the first call resolves every point.
+     * same meaning have the same text: after `format`, keys are sorted, except for the sweep's
+     * axes, whose order counts. A sweep leaves out the defaults that depend on a swept key, so that
+     * the text has the same points. To find these, the first call resolves every point.
      */
     std::string ToYaml() const;
 
@@ -158,9 +158,12 @@ class Scenario
     explicit Scenario(ScenarioValue written);
 
     /// Does what FromWritten does, for a scenario that has just been read.
-    static Scenario FromRead(ScenarioValue written, const ScenarioOverrides& overrides);
+    /// @param warnings of reading it
+    static Scenario FromRead(ScenarioValue written,
+                             std::vector<Diagnostic> warnings,
+                             const ScenarioOverrides& overrides);
 
-    void SetFileWarning(const std::optional<Diagnostic>& warning);
+    void SetFileWarnings(std::vector<Diagnostic> warnings);
 
     ScenarioValue m_written; //!< as it was written, includes merged
     std::shared_ptr<const ScenarioPoint> m_point;
@@ -168,7 +171,7 @@ class Scenario
     std::vector<std::string> m_overridden;
     std::vector<Diagnostic> m_diagnostics;
     std::vector<std::string> m_warnings; //!< their lines
-    std::optional<Diagnostic> m_fileWarning; //!< of the file as it was read; overrides keep it
+    std::vector<Diagnostic> m_fileWarnings;  //!< of the file as it was read; overrides keep them
     mutable std::string m_sweepYaml;         //!< what ToYaml has returned for a sweep
 };
 

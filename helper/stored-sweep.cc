@@ -24,6 +24,9 @@ namespace iotledger
 namespace
 {
 
+constexpr const char* NOTE =
+    "# Defaults that depend on a swept key are left out. The file of each point has them.\n";
+
 /// @param name of a key, as ScenarioSchema has it
 /// @return whether it can name a file whose contents a resolved scenario has instead
 bool
@@ -313,7 +316,7 @@ class SweepDraft
                 }
                 m_points.reset();
                 agreeing = 0;
-                note = STORED_SWEEP_NOTE + "\n";
+                note = NOTE;
             }
         }
         return note + WriteResolvedYaml(m_base, m_remover.GetScenario());
@@ -383,7 +386,7 @@ std::string
 WriteStoredSweep(const ScenarioPoint& base, const ScenarioValue& written, unsigned repetitions)
 {
     const auto sweep = PrintSweep(*written.Find("sweep"), repetitions);
-    const auto resolved = PrintResolved(base, &sweep);
+    const auto resolved = base.Print(&sweep);
     auto whole = WriteResolvedYaml(base, resolved);
     SweepPoints original(written);
     for (const auto& keys : {GetExpanded(base), written, WithWorkspace(written)})
@@ -393,7 +396,7 @@ WriteStoredSweep(const ScenarioPoint& base, const ScenarioValue& written, unsign
             return *text;
         }
     }
-    return whole; // without the note, so that CheckStoredSweep compares it with the points' files
+    return whole; // CheckStoredSweep will compare it with the points' files
 }
 
 } // namespace iotledger

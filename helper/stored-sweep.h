@@ -17,10 +17,6 @@ namespace iotledger
 class ScenarioPoint;
 struct ScenarioValue;
 
-/// The first line of a stored sweep that leaves defaults to its points. @ingroup iot-ledger
-inline const std::string STORED_SWEEP_NOTE =
-    "# Defaults that depend on a swept key are left out. The file of each point has them.";
-
 /**
  * @ingroup iot-ledger
  * @brief Writes a scenario with a sweep as results store it, so that it has the same points.

@@ -7,8 +7,6 @@
 #include "sweep-points.h"
 
 #include "ns3/key-editor.h"
-#include "ns3/released-defaults.h"
-#include "ns3/resolved-yaml.h"
 #include "ns3/scenario-file.h"
 #include "ns3/sweep-defaults.h"
 
@@ -68,10 +66,8 @@ AddDifferences(const ScenarioValue* one,
 SweepPoints::SweepPoints(ScenarioValue written)
     : m_written(std::move(written))
 {
-    auto scenario = m_written;
-    ForgetReleasedDefaults(scenario);
-    const ScenarioPoint base(scenario, ScenarioRelations::IGNORED, m_cache);
-    m_base = PrintResolved(base);
+    const ScenarioPoint base(m_written, ScenarioRelations::IGNORED, m_cache);
+    m_base = base.Print();
     auto sweep = GetField(m_written, "sweep");
     sweep.Erase("repetitions");
     m_axes = std::move(sweep.entries);
@@ -128,16 +124,15 @@ SweepPoints::Write(std::size_t point)
         settings.push_back({key, value.location, value});
     }
     auto written = m_written;
-    KeyEditor(written, m_cache, ForgetReleasedDefaults).SetPoint(settings);
+    KeyEditor(written, m_cache).SetPoint(settings);
     ExpandShortForms(written);
-    ForgetReleasedDefaults(written);
     return written;
 }
 
 ScenarioValue
 SweepPoints::Resolve(std::size_t point)
 {
-    return PrintResolved(ScenarioPoint(Write(point), ScenarioRelations::CHECKED, m_cache));
+    return ScenarioPoint(Write(point), ScenarioRelations::CHECKED, m_cache).Print();
 }
 
 std::optional<ScenarioValue>

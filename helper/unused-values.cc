@@ -8,7 +8,6 @@
 
 #include "ns3/name-list.h"
 #include "ns3/network-description.h"
-#include "ns3/released-defaults.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/sweep-points.h"
@@ -116,8 +115,7 @@ class UnusedValues::PointCheck
         {
             const auto& text = fields.Find(path)->text;
             const bool isDefault =
-                written->IsScalar() &&
-                (text == key.GetDefault() || IsAmong(text, GetReleasedDefaults(key.GetName())));
+                written->IsScalar() && (text == key.GetDefault() || written->isFormerDefault);
             if (!isDefault || IsUsersOwn(*written) || FindAxis(name))
             {
                 CheckValue(key, *written, name, place);

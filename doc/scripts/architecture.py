@@ -19,7 +19,6 @@ PICTURE = ROOT / "doc" / "images" / "architecture.svg"
 LAYERS = [
     {"helper/applications": "helpers for a user's nodes"},
     {"helper": "Scenario, the list of sections"},
-    {"helper/migrations": "stored scenarios"},
     {"helper/storage": "stores, queue, streams", "helper/serve": "real programs"},
     {"helper/platform": "services, gateways"},
     {"helper/devices": "programs of the user's"},

@@ -26,17 +26,10 @@ BrokerMessages::Add(uint64_t payload, const std::string& qos)
     levels.insert(qos);
 }
 
-std::string
-GetBrokerProfile(const ScenarioPoint& point)
-{
-    const auto& name = point.GetText("mqtt.profile");
-    return name == "none" ? MqttBrokerProfile::DEFAULT : name;
-}
-
 bool
 HasOwnBrokerProfile(const ScenarioPoint& point)
 {
-    const auto place = ProfilePlace::Find(BROKER_PROFILES, GetBrokerProfile(point));
+    const auto place = ProfilePlace::Find(BROKER_PROFILES, point.GetText("mqtt.profile"));
     return !place || !place->isShipped;
 }
 
@@ -48,7 +41,7 @@ DescribeBrokerCosts(const ScenarioPoint& point,
     costs.models.AddProfile(CostModelList::BROKER,
                             BROKER_PROFILES,
                             "mqtt.profile",
-                            GetBrokerProfile(point));
+                            point.GetText("mqtt.profile"));
     costs.models.AddNamed(CostModelList::BROKER, point, "mqtt.rateLimit.profile");
 
     CostProperties properties(BROKER_PROFILES, costs.properties);

@@ -30,10 +30,7 @@ struct BrokerMessages
     void Add(uint64_t payload, const std::string& qos); //!< @param payload [B]
 };
 
-/// @return the name or path in `mqtt.profile`, with `none` as the default's name. Internal.
-std::string GetBrokerProfile(const ScenarioPoint& point);
-
-/// @return whether that profile is the user's, which the cost keys do not change. Internal.
+/// @return whether `mqtt.profile` is the user's, which the cost keys do not change. Internal.
 bool HasOwnBrokerProfile(const ScenarioPoint& point);
 
 /// Does Section::DescribeCosts for the section `mqtt`. Internal.

@@ -48,8 +48,7 @@ DescribeMqtt()
     using namespace keytable;
     SectionDescription section{"mqtt", {}};
     section.canBeCut = true;
-    const std::vector<KeyCondition> shipped{{"mqtt.profile", "mosquitto"},
-                                            {"mqtt.profile", "none"}};
+    const std::vector<KeyCondition> shipped{{"mqtt.profile", "mosquitto"}};
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
     const std::vector<std::string> forgotten{"subscriber-not-subscribed",
                                              "in-crashed-broker",
@@ -92,8 +91,7 @@ DescribeMqtt()
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "mosquitto",
             "Broker profile, which gives the broker's CPU and memory costs: the shipped profile "
-            "mosquitto, or a file from iot-ledger calibrate --broker mosquitto. The value none is "
-            "a deprecated name for mosquitto.")
+            "mosquitto, or a file from iot-ledger calibrate --broker mosquitto.")
             .AsProfile(BROKER_PROFILES),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
             "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "

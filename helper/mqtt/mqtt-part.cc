@@ -258,7 +258,7 @@ MqttPart::Install(int64_t stream)
         }
     });
     m_profile = std::make_shared<const MqttBrokerProfile>(
-        MqttBrokerProfile::Read(GetBrokerProfile(m_network.scenario)));
+        MqttBrokerProfile::Read(m_network.scenario.GetText("mqtt.profile")));
     for (std::size_t number = 0; number < m_mqtt->GetBrokers().size(); ++number)
     {
         const auto& broker = m_mqtt->GetBrokers()[number];

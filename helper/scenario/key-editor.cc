@@ -153,10 +153,9 @@ LabelListEntry(const ScenarioValue& entry, std::size_t position)
 
 } // namespace
 
-KeyEditor::KeyEditor(ScenarioValue& written, ValuesByType& cache, Prepare prepare)
+KeyEditor::KeyEditor(ScenarioValue& written, ValuesByType& cache)
     : m_written(written),
-      m_cache(cache),
-      m_prepare(std::move(prepare))
+      m_cache(cache)
 {
 }
 
@@ -478,10 +477,6 @@ KeyEditor::GetPlaces()
     m_expanded = m_written;
     try
     {
-        if (m_prepare)
-        {
-            m_prepare(m_expanded);
-        }
         const ScenarioPoint point(m_expanded, ScenarioRelations::IGNORED, m_cache);
         m_places.emplace(point);
         m_isValid = true;

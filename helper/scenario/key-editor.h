@@ -10,7 +10,6 @@
 #include "ns3/key-places.h"
 #include "ns3/scenario-point.h"
 
-#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,10 +31,7 @@ namespace iotledger
 class KeyEditor
 {
   public:
-    using Prepare = std::function<void(ScenarioValue&)>;
-
-    /// @param prepare adapts a copy of the scenario before that is read
-    KeyEditor(ScenarioValue& written, ValuesByType& cache, Prepare prepare = {});
+    KeyEditor(ScenarioValue& written, ValuesByType& cache);
 
     /// Sets a key, which is then no longer swept.
     /// @param mayWait whether to leave a key that means nothing while the scenario is invalid: a
@@ -122,7 +118,6 @@ class KeyEditor
 
     ScenarioValue& m_written;
     ValuesByType& m_cache;
-    Prepare m_prepare;
     ScenarioLocation m_location; //!< of the key that is being set
     std::optional<KeyPlaces> m_places;
     ScenarioValue m_expanded; //!< m_written of when m_places was made, after Section::Expand

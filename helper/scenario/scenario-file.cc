@@ -39,13 +39,17 @@ RefuseHidden(const ScenarioValue& value, const std::string& name, const std::str
 /// Adds the keys of the file that a scenario includes, and of the files that this one includes.
 /// @param level how many files were included before
 void
-Include(ScenarioValue& scenario, size_t level)
+Include(ScenarioValue& scenario, size_t level, const FileMigration& migrate)
 {
     if (!scenario.IsMap())
     {
         RefuseHidden(scenario, "file", "a map of keys and values");
     }
     ExpandShortForms(scenario); // in each file, before they are merged
+    if (migrate)
+    {
+        migrate(scenario);
+    }
     const ScenarioValue* include = scenario.Find("include");
     if (!include)
     {
@@ -62,7 +66,7 @@ Include(ScenarioValue& scenario, size_t level)
     const fs::path path = fs::path(name.location.file).parent_path() / name.text;
     ScenarioValue base =
         ReadScenarioYaml(ReadNamedFile(path.string(), name.location, "include"), {path.string(), 1});
-    Include(base, level + 1);
+    Include(base, level + 1, migrate);
     base.Erase("question"); // whoever changes a scenario asks something else
     base.Erase("answer");
     base.Erase("best");
@@ -72,7 +76,7 @@ Include(ScenarioValue& scenario, size_t level)
 } // namespace
 
 ScenarioValue
-ReadScenarioFile(const std::string& path)
+ReadScenarioFile(const std::string& path, const FileMigration& migrate)
 {
     const ScenarioLocation location{path, 1};
     ScenarioValue scenario =
@@ -85,7 +89,7 @@ ReadScenarioFile(const std::string& path)
                                                 "the file is empty",
                                                 "start with `iot-ledger init`"));
     }
-    Include(scenario, 0);
+    Include(scenario, 0, migrate);
     if (!scenario.Find("name"))
     {
         ScenarioValue name = ScenarioValue::MakeScalar(fs::path(path).stem().string());
@@ -96,10 +100,10 @@ ReadScenarioFile(const std::string& path)
 }
 
 ScenarioValue
-ReadScenarioText(const std::string& yaml, const std::string& source)
+ReadScenarioText(const std::string& yaml, const std::string& source, const FileMigration& migrate)
 {
     ScenarioValue scenario = ReadScenarioYaml(yaml, {source, 1});
-    Include(scenario, 0);
+    Include(scenario, 0, migrate);
     return scenario;
 }
 

@@ -219,11 +219,28 @@ ScenarioParts::RemoveForeignKeys(ScenarioValue& section,
             RemoveForeignKeys(entry.value, name + ".", recovery);
             section.entries.push_back(std::move(entry));
         }
-        else
+        else if (!HasOnlyDefaults(name, entry.value))
         {
             recovery.Attempt([&] { Check(name, entry.location); });
         }
     }
+}
+
+bool
+HasOnlyDefaults(const std::string& name, const ScenarioValue& value)
+{
+    if (value.isFormerDefault)
+    {
+        return true;
+    }
+    if (value.IsScalar())
+    {
+        const auto* key = ScenarioSchema::Find(name);
+        return key && !value.text.empty() && value.text == key->GetDefault();
+    }
+    return value.items.empty() && std::ranges::all_of(value.entries, [&name](const auto& entry) {
+               return HasOnlyDefaults(JoinKey(name, entry.key), entry.value);
+           });
 }
 
 } // namespace iotledger

@@ -60,7 +60,8 @@ class ScenarioParts
 
   private:
     /// Removes the keys in @p section, or below it, that the parts do not know.
-    /// @param recovery gets an error for each
+    /// @param recovery gets an error for each that is not a default. A resolved scenario has those
+    /// of a section that an override or a sweep takes away.
     void RemoveForeignKeys(ScenarioValue& section,
                            const std::string& prefix,
                            ErrorRecovery& recovery) const;
@@ -68,6 +69,9 @@ class ScenarioParts
     std::vector<const SectionDescription*> m_parts;
     std::vector<NodeRole> m_named; //!< roles whose names the scenario chooses
 };
+
+/// @return whether a value, with all that is below it, is the default. @param name its dotted key
+bool HasOnlyDefaults(const std::string& name, const ScenarioValue& value);
 
 } // namespace iotledger
 } // namespace ns3

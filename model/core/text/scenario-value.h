@@ -38,6 +38,7 @@ struct ScenarioValue
     std::string text;                   //!< of a SCALAR
     std::vector<ScenarioValue> items;   //!< of a LIST
     std::vector<ScenarioEntry> entries; //!< of a MAP, each key once
+    bool isFormerDefault{false};        //!< it was the default when the scenario was stored
 
     static ScenarioValue MakeScalar(const std::string& text);
     static ScenarioValue MakeList(std::vector<ScenarioValue> items);
