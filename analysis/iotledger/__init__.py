@@ -16,10 +16,8 @@
 from __future__ import annotations
 
 import importlib
-import sys
 from typing import TYPE_CHECKING, Any
 
-from . import _moved
 from ._base import machine as _machine
 from ._base.places import DATA, VERSION
 
@@ -31,7 +29,6 @@ _machine.check_python()
 _BUILT = DATA / "build" / "python" / "iotledger"
 if _BUILT.is_dir():
     __path__.append(str(_BUILT))
-sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still have the files of an earlier release
 
 __all__ = [
     "Ack", "Batch", "ChaincodeEvent", "ChaincodeEvents", "ChaincodeResponse", "Checkpointer", "ClientIdentity", "Code",
@@ -45,6 +42,7 @@ __all__ = [
 ]
 
 if TYPE_CHECKING:
+    from . import sequence as sequence
     from ._base.caller import ScenarioWarning
     from ._compare.comparison import Comparison, compare
     from ._core import Code, Diagnostic, RunError, ScenarioError, schema
@@ -103,8 +101,8 @@ else:
     }.items() for name in names.split()}
 
     def __getattr__(name: str) -> Any:
-        if f"{__name__}.{name}" in _moved.PATHS:
-            return importlib.import_module(f"{__name__}.{name}")
+        if name == "sequence":
+            return importlib.import_module(".sequence", __name__)
         if name not in _PUBLIC:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
         try:
@@ -116,4 +114,4 @@ else:
 
 
 def __dir__() -> list[str]:
-    return sorted({*globals(), *__all__})
+    return sorted({*globals(), *__all__, "sequence"})

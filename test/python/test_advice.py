@@ -62,7 +62,7 @@ def test_following_the_advice_gives_its_figure_and_nothing_is_repeated(tmp_path,
     advice = fields["advice"]
     best = advice["experiments"][0]
     followed = il.run(il.Scenario.of(PLANT).update(best["settings"]))
-    assert advice["key"] == SPEED and list(fields)[-3] == "advice"
+    assert advice["key"] == SPEED
     assert best["value"] == pytest.approx(followed.telemetry["latency_s"].mean())
     assert advice["baseline"]["value"] == fields["points"][0]["figures"][0]["value"]
     assert advice["baseline"]["overloaded"] and not best["overloaded"]

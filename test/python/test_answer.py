@@ -107,12 +107,13 @@ def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
             lambda design, run: [means[design] + (run - 2 if design == "a" else 2 - run)] * 50,
             3,
             answer=[entry],
+            best=f"lowest {entry}",
         )
         for designs in (["a", "b"], ["a", "b", "c"])
     )
 
     assert close.figures[0].ci95 == pytest.approx({1: 2.484, 2: 2.484}, abs=0.001)
-    assert close.best == far.best == [1, 2]
+    assert close.chosen == far.chosen == [1, 2]
 
 
 def test_designs_are_never_added_up():

@@ -188,7 +188,7 @@ def test_a_result_of_an_earlier_release_says_what_it_lacks(tmp_path):
     result = il.Result(tmp_path / "result")
 
     for name in (ADDED, "authentication.resumed-latency", "authentication.ip-bytes"):
-        with pytest.raises(ValueError, match="it needs a run of release 1.3.0 or later"):
+        with pytest.raises(ValueError, match="has no .*: no run recorded it"):
             result.plot(name)
 
 

@@ -227,7 +227,7 @@ def test_another_broker_is_refused(capfd):
 
 def test_a_broker_ends_with_the_process_that_started_it():
     program = (
-        "from iotledger.mosquitto import Mosquitto\n"
+        "from iotledger._calibrate.mosquitto import Mosquitto\n"
         "with Mosquitto() as broker:\n    print(broker.pid, flush=True)\n    input()"
     )
     starter = subprocess.Popen(

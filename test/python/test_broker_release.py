@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 import iotledger as il
-from iotledger import sweeps
+from iotledger._runs import sweeps
 
 WINDOW = 20  # mosquitto's max_inflight_messages
 QUEUE = 1000  # and max_queued_messages

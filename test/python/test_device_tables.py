@@ -241,7 +241,7 @@ def test_of_long_tables_all_rows_count(tmp_path, monkeypatch):
 def test_a_single_run_has_the_summary_of_its_sweep_and_its_folder_stays(tmp_path, name):
     import iotledger as il
 
-    scenario = il.Scenario.load(il.places.DATA / "scenarios" / f"{name}.yaml")
+    scenario = il.Scenario.load(name)
     scenario.set("network.fidelity", "message")
     if scenario.has("workload"):
         scenario.set("workload.maxTxNumber", 30)

@@ -96,6 +96,15 @@ def test_the_help_of_a_command_installs_and_compiles_nothing(checkout, command):
     assert checkout.calls.read_text() == ""
 
 
+def test_the_command_line_loads_no_library():
+    program = (
+        "import sys, iotledger.cli; iotledger.cli.make_parser(); "
+        "print(sorted({'pandas', 'numpy', 'yaml', 'rich'} & set(sys.modules)))"
+    )
+
+    assert subprocess.check_output([sys.executable, "-c", program], text=True) == "[]\n"
+
+
 def test_the_version_is_the_latest_of_the_change_log_and_has_the_commit(capsys):
     printed = subprocess.check_output([ROOT / "iot-ledger", "--version"], text=True)
     with pytest.raises(SystemExit):

@@ -18,7 +18,8 @@ LIBRARIES = Path(__file__).resolve().parents[2] / "build" / "lib"
 READ = """
 import shutil, sys
 import iotledger as il
-from iotledger import ledger_library, manifest
+from iotledger._runs import ledger_library
+from iotledger._store import manifest
 
 def is_loaded():
     return "libiot-ledger-ledger" in open("/proc/self/maps").read()

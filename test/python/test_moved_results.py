@@ -444,7 +444,7 @@ def test_a_scripts_own_objects_keep_their_runs_when_the_script_is_moved(tmp_path
     write(
         tmp_path / "a",
         {
-            "script.py": "from iotledger.script_objects import Objects\n"
+            "script.py": "from iotledger._parts.script_objects import Objects\n"
             "async def meter(node): pass\nprint(Objects(meter=meter).pickle()[1])\n"
         },
     )

@@ -179,7 +179,7 @@ def test_pages_of_a_pdf_are_written_as_their_fonts_are_embedded(study):
 
 def test_it_shows_in_a_notebook_and_neither_it_nor_a_report_needs_pyplot(study):
     code = (
-        "import sys, iotledger as il, iotledger.plots; "
+        "import sys, iotledger as il, iotledger._figures.plots; "
         "print(il.Result(sys.argv[1]).plot('success')._repr_png_()[1:4], "
         "'matplotlib.pyplot' in sys.modules)"
     )

@@ -149,13 +149,22 @@ def test_check_explains(tmp_path, capsys, text, words):
     assert words in "".join(capsys.readouterr())
 
 
-@pytest.mark.parametrize("name, is_capacity", [("period", True), ("readings", False)])
-def test_a_parameter_of_a_program_keeps_its_released_direction(name, is_capacity):
+@pytest.mark.parametrize(
+    "name, value, is_least",
+    [
+        ("period", "5s", True),
+        ("interval", 5, True),
+        ("uplink", "1Mbps", True),
+        ("work", "5ms", False),
+        ("readings", 3, False),
+    ],
+)
+def test_find_seeks_the_least_interval_or_bit_rate_of_a_program(name, value, is_least):
     async def meter(node):
         await node.sleep(1)
 
-    meters = {"program": meter, "parameters": {"period": "5s", "readings": 3}}
+    meters = {"program": meter, "parameters": {name: value}}
 
     key = Key.of(il.Scenario.of({"devices": {"meter": meters}}), f"devices.meter.parameters.{name}")
 
-    assert key.is_relieving == is_capacity
+    assert key.is_relieving == is_least

@@ -15,6 +15,7 @@ import pytest
 from iotledger._base import points
 from iotledger._subjects.tables import Tables
 from iotledger._subjects import sequence
+from test_own_code import python
 from test_pcap import quickstart, same_rows, tshark
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -176,3 +177,19 @@ def test_a_report_shows_the_first_run_that_is_small_enough(tmp_path):
 
     bare = [points.Point(1, {}, "absent", "")]
     assert list(sequence.show(Tables(tmp_path, bare), None)) == []
+
+
+@pytest.mark.parametrize(
+    "statement, name",
+    [("from iotledger import sequence", "sequence"), ("", "il.sequence")],
+)
+def test_a_program_draws_a_chart_with_the_public_module(statement, name, tmp_path):
+    program = f"""
+import iotledger as il
+{statement}
+keys = dict(devices=3, rounds=1, registration="provisioned")
+result = il.run(dict(keyVerification=keys), messages=True)
+print({name}.draw(result.messages, "three").lstrip()[:4], {name}.__name__)
+"""
+
+    assert python("-c", program, cwd=tmp_path).communicate() == ("<svg iotledger.sequence\n", "")

@@ -154,19 +154,21 @@ def test_the_stopping_rule_and_what_it_imports_do_not_word():
     assert python("-c", program, cwd=".").communicate() == ("[]\n", "")
 
 
-def test_without_a_request_only_the_deprecated_names_have_a_best_point(tmp_path):
+def test_without_a_request_no_point_is_the_best(tmp_path):
     found, _ = answer_of(tmp_path, *SWEEPS["no-choice"])
 
     fields = found.to_dict()
-    assert found.best == [1, 5, 6] and found.marks[1] == fields["points"][0]["marks"] == ["*"]
+    assert not any("*" in marks for marks in found.marks.values())
     assert not found.chosen and fields["choice"] is fields["points"][0]["chosen"] is None
 
 
-def test_a_request_does_not_change_the_deprecated_names(tmp_path):
+def test_the_chosen_point_has_the_mark(tmp_path):
     found, _ = answer_of(tmp_path, *SIZES, {"best": "highest mean latency"})
 
-    assert found.best == [1, 5, 6] and found.chosen == [3]
-    assert [point["point"] for point in found.to_dict()["points"] if point["chosen"]] == [3]
+    points = found.to_dict()["points"]
+    assert [point for point, marks in found.marks.items() if "*" in marks] == found.chosen == [3]
+    assert [point["point"] for point in points if point["chosen"]] == [3]
+    assert [point["point"] for point in points if "*" in point["marks"]] == [3]
 
 
 @pytest.mark.parametrize(
@@ -252,7 +254,7 @@ def test_the_report_marks_the_best_and_the_failing_points(tmp_path):
     (section,) = answer_maps.show(found, tables)
     (cells,) = section.plots["heat-map-0"]["data"]
     texts = dict(zip(zip(cells["y"], cells["x"]), cells["text"]))
-    assert found.chosen == found.best == [3, 4] and found.failed == [1, 2, 6]
+    assert found.chosen == [3, 4] and found.failed == [1, 2, 6]
     assert (texts["10", "50ms"], texts["50", "2s"]) == ("260 ms ★", "670 ms ✕")
     assert [line["marker"]["symbol"] for line in first_plot(found, tables)["data"]] == [
         ["star", "circle"],
@@ -296,12 +298,13 @@ def test_a_point_with_a_wide_interval_does_not_hide_the_best(quick):
         "fabric": {"organizations": 2, "orderers": 3, "BatchTimeout": "250ms"},
         "hosts.peer.cores": 2,
         "workload.rounds": [write],
+        "best": "lowest p95 latency",
     }
 
     result = il.sweep(asked, {SIZE: [1, 10, 50]}, repetitions=3)
 
     lowest = result.transactions.groupby("point")["latency_s"].quantile(0.95).idxmin()
-    assert result.answer.best == [lowest] == [2] and result.answer.failed == [1]
+    assert result.answer.chosen == [lowest] == [2] and result.answer.failed == [1]
 
 
 @long
@@ -322,7 +325,7 @@ def test_the_flow_that_a_sweep_changes_leads_and_keeps_its_column(quick):
 
     found = il.sweep(asked, {"keyVerification.verification": ["broadcast", "digest"]}).answer
 
-    assert found.main.subject == "key verification" and found.best == [2]
+    assert found.main.subject == "key verification" and found.main.values[2] < found.main.values[1]
     assert "p50" in str(found).partition("\n\n")[2].partition("─")[0]
 
 

@@ -30,8 +30,8 @@ result = il.run({"devices": {"meter": {"program": meter}}})
 result.plot("latency", "p95").savefig("a.pdf")
 result.sumary
 il.sweep("plant.yaml", {"mqtt.qos": [0, 1]}, repetitions="three")
-message = il.Message("a", b"1", 0.0, mid=7)._replace(dup=True)
-topic, payload, time, qos, retain, sender = message
+message = il.Message("a", b"1", 0.0, mid=7)
+message.dup = True
 identifier: str = message.mid
 """
 # Reading the libraries that the package imports would take most of the time.
@@ -64,7 +64,7 @@ def test_mypy_finds_the_mistakes_of_a_program_and_nothing_else(tmp_path):
     printed, _ = python("-m", "mypy", "--strict", "plant.py", cwd=tmp_path).communicate()
 
     assert re.findall(r"^(.*?): error", printed, re.MULTILINE) == [
-        f"plant.py:{line}" for line in (7, 8, 12, 13, 16)
+        f"plant.py:{line}" for line in (7, 8, 12, 13, 15, 16)
     ]
 
 

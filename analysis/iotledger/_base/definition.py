@@ -47,12 +47,8 @@ class Definition:
     """The statistic that applies if none is named."""
     is_count: bool = False
     """Whether it is 0 in a run in which nothing of the kind happened."""
-    since: str = ""
-    """The first release whose runs record it, if earlier results cannot give it. So that names keep
-    their meanings, the end of its name selects it only if that selects nothing else.
-    """
     needs: str = ""
-    """What a run of that release needs to have it."""
+    """What a run needs to record it, apart from the section of its family."""
 
     @property
     def unit(self) -> str:

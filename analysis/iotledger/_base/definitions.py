@@ -338,14 +338,12 @@ _AUTHENTICATION = Family(
             "authentication.ledger",
             "s",
             "the stage of the latency from the steps' calls of the ledger until their results",
-            since="1.3.0",
             needs="a step with the key ledger",
         ),
         Definition(
             "authentication.wait",
             "s",
             "the stage of the latency in which steps wait without a core",
-            since="1.3.0",
             needs="a step with the key wait",
         ),
         Definition(
@@ -353,7 +351,6 @@ _AUTHENTICATION = Family(
             "s",
             "the latency of the successful TLS handshakes that resumed no session",
             label="latency of full handshakes",
-            since="1.3.0",
             needs="a successful handshake of the scheme tls",
         ),
         Definition(
@@ -361,7 +358,6 @@ _AUTHENTICATION = Family(
             "s",
             "the latency of the successful TLS handshakes that resumed a session",
             label="latency of resumed handshakes",
-            since="1.3.0",
             needs="a second handshake of a device, with network.tls.resumption: true",
         ),
     ],
@@ -379,7 +375,7 @@ _AUTHENTICATION_BYTES = Family(
             "the IP bytes of all parties per authentication, with TCP's own segments, session "
             "tickets and retransmissions",
             label="measured traffic per authentication",
-            since="1.3.0",
+            needs="a measurement of the parties' traffic",
         )
     ],
     ["authentication"],
@@ -397,7 +393,6 @@ _ADDED_ENERGY = Family(
             "J",
             "the energy that one authentication adds, for the CPU and the radio",
             label="<role> energy added per authentication",
-            since="1.3.0",
             needs="power figures for the party's host",
         ),
         Definition(
@@ -405,7 +400,6 @@ _ADDED_ENERGY = Family(
             "J",
             "the part for the party's own CPU time, above the idle power",
             label="<role> CPU energy added per authentication",
-            since="1.3.0",
             needs="power figures for the party's host",
         ),
         Definition(
@@ -413,7 +407,6 @@ _ADDED_ENERGY = Family(
             "J",
             "the part for the radio: its bytes, its wake-ups, and the time until it sleeps again",
             label="<role> radio energy added per authentication",
-            since="1.3.0",
             needs="power figures for the party's link",
         ),
     ],
@@ -1162,7 +1155,7 @@ def choose_stages(counts: Mapping[str, float]) -> list[str]:
     """
     if counts.get("batching", 0) == counts.get("commit", 0):
         chosen: tuple[str, ...] = BY_ORDERER
-    else:  # some runs are of an earlier release
+    else:  # some runs lack the orderer's stages
         chosen = BY_ACKNOWLEDGMENT if counts.get("cut") else UNDIVIDED
     others = {*BY_ORDERER, *BY_ACKNOWLEDGMENT, *UNDIVIDED}.difference(chosen)
     return [stage for stage in STAGE_LABELS if stage in counts and stage not in others]

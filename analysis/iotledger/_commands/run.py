@@ -291,9 +291,6 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             results=str(out),
             report=str(out / "report.html"),
         )
-        # New fields go last.
-        for name in ("trust", "precision", "choice", "advice", "flat_keys", "full"):
-            fields[name] = fields.pop(name)
     if adviser.interruption or settler.interruption:
         lacks = "the advice" if adviser.interruption else "its further runs"
         print(

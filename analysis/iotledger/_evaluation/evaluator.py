@@ -182,13 +182,9 @@ class Evaluator:
         if self.is_capacity(term):
             return self.capacities.explain_missing(term.subject)
         name = f"{term.subject}.{term.quantity}".lstrip(".")
-        releases = {row.definition.since for row in self.samples.by_table.values()}
         for _, definition in definitions.ending_with(name):
-            needs = [definition.needs] if definition.needs else []
-            if definition.since and definition.since not in releases:
-                needs.insert(0, f"a run of release {definition.since} or later")
-            if needs:
-                return f"it needs {', and '.join(needs)}"
+            if definition.needs:
+                return f"no run recorded it; it needs {definition.needs}"
         return ""
 
     def choices(self, term: Term) -> list[str]:
@@ -239,7 +235,6 @@ class Evaluator:
             if f".{row.name.lower()}".endswith(f".{ending}")
             and row.family is not definitions.CAPACITIES
         ]
-        rows = [row for row in rows if not row.definition.since] or rows
         rows = [row for row in rows if row.name in self._listed] or rows
         if not rows:  # a count of which nothing happened
             names = [

@@ -39,10 +39,8 @@ CAPACITIES = {"C": (3.6, "mAh"), "J": (3600.0, "Wh")}
 DRAWN = ("W", "A")  # the base units of a power, which a supply voltage converts into each other
 LONG_TIMES = ((86400.0, "d"), (3600.0, "h"), (60.0, "min"), *UNITS["s"])
 BASES = {"time": "s", "size": "B", "rate": "bit/s", "count": "", "number": ""}  # by type of a key
-# A plug-in's parameters have no rows. Release 1.1.0 sought the least value of these, and of rates.
-RELEASED_PARAMETERS = re.compile(
-    r".*\.(interval|period|pause|cores|speed|threads|workers|queue(Limit)?|\w+(Bandwidth|Buffer))"
-)
+# A plug-in's parameters declare no direction. With these names, a higher value is a lighter load.
+INTERVALS = (".interval", ".period")
 WIFI_RATE = re.compile(r"wifi\.[^.]+\.rate")  # takes only the few rates of its standard
 FIRST = {
     "s": 1e-3,
@@ -217,7 +215,7 @@ class Key:
     def is_relieving(self) -> bool:
         """Whether a greater value makes things easier, as of a link's rate."""
         if "parameters." in self.name.lower():
-            return self.unit == BASES["rate"] or bool(RELEASED_PARAMETERS.fullmatch(self.name))
+            return self.unit == BASES["rate"] or self.name.endswith(INTERVALS)
         return find_traits(self.name).is_easier_when_higher
 
     @property

@@ -6,12 +6,11 @@
 from __future__ import annotations
 
 import math
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import product
-from typing import Callable, NamedTuple, Self, Sequence
+from typing import Callable, Sequence
 
 from .._base.definitions import CAPACITY, GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL
-from .._base.extra_fields import ExtraFields
 from .._base.text import listed, noun, tell_interval
 from .._evaluation import conditions
 from .._evaluation.conditions import Clause
@@ -26,37 +25,15 @@ from .findings import Finding
 Limited = set[tuple[str, str, bool]]
 
 
-class _Check(NamedTuple):
+@dataclass(frozen=True)
+class Check:
+    """How a point meets one clause. Users get it from `Answer.checks`."""
+
     clause: Clause
     value: float  # of the worst run, as the answer has it; NaN if a run has no such quantity
     run: int  # that run
     error: str = ""  # why there is no value
     flow: str = ""  # which has the value, if the clause fails and is about several flows
-
-
-class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replace
-    """How a point meets one clause. Users get it from `Answer.checks`."""
-
-    __match_args__ = (
-        "clause",
-        "value",
-        "run",
-        "error",
-        "flow",
-        "label",
-        "unended",
-        "left_out",
-        "caveat",
-        "decisive",
-        "pooled",
-        "overload",
-        "is_capacity",
-        "is_lower_bound",
-        "awaits_trials",
-        "further",
-        "offered",
-    )
-
     label: str = ""  # of the metric that has the value
     unended: str = ""  # what stands in place of an infinite value
     left_out: LeftOut | None = None  # what the value leaves out, if the clause counts that too
@@ -69,35 +46,6 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     awaits_trials: bool = False  # whether it is a capacity that an unfinished sweep still lacks
     further: Finding | None = None  # what the further runs for a doubt have shown about it
     offered: float = math.nan  # if it is the throughput of an open loop: the offered rate [1/s]
-
-    def __new__(
-        cls,
-        clause: Clause,
-        value: float,
-        run: int,
-        error: str = "",
-        flow: str = "",
-        label: str = "",
-        unended: str = "",
-        left_out: LeftOut | None = None,
-        caveat: str = "",
-        decisive: Check | None = None,
-        pooled: Value | None = None,
-        overload: str = "",
-        is_capacity: bool = False,
-        is_lower_bound: bool = False,
-        awaits_trials: bool = False,
-        further: Finding | None = None,
-        offered: float = math.nan,
-    ) -> Self:
-        check = tuple.__new__(cls, (clause, value, run, error, flow))
-        vars(check).update(
-            label=label, unended=unended, left_out=left_out, caveat=caveat, decisive=decisive
-        )
-        vars(check).update(pooled=pooled, overload=overload)
-        vars(check).update(is_capacity=is_capacity, is_lower_bound=is_lower_bound)
-        vars(check).update(awaits_trials=awaits_trials, further=further, offered=offered)
-        return check
 
     @property
     def judged(self) -> float:
@@ -139,7 +87,7 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     @property
     def is_broken(self) -> bool:
         """Whether it fails by its own value, and not only because the point is overloaded."""
-        return self._replace(overload="").fails
+        return replace(self, overload="").fails
 
     @property
     def is_told(self) -> bool:
@@ -181,7 +129,7 @@ def judge(
             else:
                 check = check_point(clause, of_clause, limited, point, runs)
             awaits_trials = bool(is_capacity and check.error and evaluator.tables.unfinished)
-            check = check._replace(is_capacity=is_capacity, awaits_trials=awaits_trials)
+            check = replace(check, is_capacity=is_capacity, awaits_trials=awaits_trials)
             found[point].append(check)
     return found
 
@@ -227,7 +175,7 @@ def _check_point(
     if not checks:
         return Check(clause, math.nan, runs[0], f"{clause.text}: no run has a value of it")
     checks.sort(key=_badness, reverse=True)
-    worst = checks[0]._replace(decisive=max(checks, key=judged_badness))
+    worst = replace(checks[0], decisive=max(checks, key=judged_badness))
     pooled.sort(key=lambda entry: entry[0].label != worst.label)
     doubts = (  # each needs confidence intervals, and the first few often decide
         tell_doubt(clause, metric.evaluate(point, None), worst.passed)
@@ -235,15 +183,15 @@ def _check_point(
         if value.count
     )
     if worst.is_beyond_trials:
-        return worst._replace(flow="")
+        return replace(worst, flow="")
     if worst.passed:  # any flow may be the one that a longer run would fail
-        return worst._replace(flow="", caveat=next(filter(None, doubts), ""))
+        return replace(worst, flow="", caveat=next(filter(None, doubts), ""))
     fails_by_left_out = any(
         check_value(clause, metric, value, 0, limited).fails_by_left_out for metric, value in pooled
     )
     if not fails_by_left_out and (first := next(doubts, "")) and all(doubts):
-        worst = worst._replace(caveat=first)
-    return worst if len(metrics) > 1 else worst._replace(flow="")
+        worst = replace(worst, caveat=first)
+    return worst if len(metrics) > 1 else replace(worst, flow="")
 
 
 def _is_limited(metric: Metric, limited: Limited) -> bool:

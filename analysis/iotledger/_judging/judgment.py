@@ -115,11 +115,11 @@ def with_findings(judgment: Judgment, findings: Findings) -> Judgment:
     """Return a judgment without the doubts that further runs have removed. Its verdict stays."""
     checks = []
     for check in judgment.checks:
-        check = check._replace(further=findings.get(_name(check)))
+        check = replace(check, further=findings.get(_name(check)))
         if check.is_contradicted:
-            check = check._replace(caveat=CONTRADICTED)
+            check = replace(check, caveat=CONTRADICTED)
         elif check.further and check.further.passed is not None:
-            check = check._replace(caveat="")
+            check = replace(check, caveat="")
         checks.append(check)
     return replace(judgment, checks=checks, doubt=judgment.doubt and _find_doubt(checks))
 

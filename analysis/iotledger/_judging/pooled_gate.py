@@ -9,6 +9,7 @@ This is how a result with `precision` is judged. It pools all runs, where `gate`
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from typing import Sequence
 
 from .._evaluation.conditions import Clause
@@ -27,7 +28,7 @@ def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Che
         # A growing queue has no long-run figures, whereas one that sheds work has them.
         if (overload := find_overload(evaluator.tables, point)) and overload.is_unbounded:
             found[point] = [
-                check if check.is_capacity else check._replace(overload=overload.reason, caveat="")
+                check if check.is_capacity else replace(check, overload=overload.reason, caveat="")
                 for check in checks
             ]
     return found
@@ -54,11 +55,11 @@ def _check_point(
             ]
             doubt = _tell_doubt_about_left_out(check, of_runs)
             caveat = doubt if check.fails_by_left_out else caveat or doubt
-        checks.append(check._replace(caveat=caveat, pooled=value))
+        checks.append(replace(check, caveat=caveat, pooled=value))
     if not checks:
         return Check(clause, math.nan, 0, f"{clause.text}: no run has a value of it")
     worst = max(checks, key=gate.judged_badness)
-    return worst if worst.fails and len(metrics) > 1 else worst._replace(flow="")
+    return worst if worst.fails and len(metrics) > 1 else replace(worst, flow="")
 
 
 def _tell_doubt_about_left_out(pooled: Check, of_runs: Sequence[Check]) -> str:

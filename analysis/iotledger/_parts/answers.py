@@ -7,9 +7,8 @@ from __future__ import annotations
 
 import json
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple, Self
+from typing import Any, NamedTuple
 
-from .._base.extra_fields import ExtraFields
 from .values import to_text
 
 ACKS = ("ok", "refused", "lost")  # by the numbers of Publication::Outcome
@@ -35,7 +34,10 @@ class Ack(NamedTuple):
         return self.ok
 
 
-class _Message(NamedTuple):
+@dataclass(frozen=True)
+class Message:
+    """A message that a device has received."""
+
     topic: str
     """The MQTT topic. Empty for data that another node sent with `send`."""
     payload: bytes
@@ -47,34 +49,10 @@ class _Message(NamedTuple):
     """Name of the node that sent the data with `send`. Empty for MQTT messages, which do not name
     their publisher.
     """
-
-
-class Message(ExtraFields, _Message):  # type: ignore[misc]  # for _make and _replace
-    """A message that a device has received. It unpacks into six fields, without `mid` and `dup`."""
-
-    __match_args__ = ("topic", "payload", "time", "qos", "retain", "sender", "mid", "dup")
-
     mid: int = 0
     """The packet identifier, for `Node.ack`. It is 0 at QoS 0."""
     dup: bool = False
     """Whether the broker has marked it as sent again. A duplicate need not have this flag."""
-
-    def __new__(
-        cls,
-        topic: str,
-        payload: bytes,
-        time: float,
-        qos: int = 0,
-        retain: bool = False,
-        sender: str = "",
-        mid: int = 0,
-        dup: bool = False,
-    ) -> Self:
-        message = tuple.__new__(cls, (topic, payload, time, qos, retain, sender))
-        if mid or dup:  # a message at QoS 0 saves the time and memory of a dictionary
-            message.__dict__["mid"] = mid
-            message.__dict__["dup"] = dup
-        return message
 
     @property
     def text(self) -> str:
@@ -135,7 +113,10 @@ class Prepared:
     payload: bytes = field(repr=False)
 
 
-class _Transaction(NamedTuple):
+@dataclass(frozen=True)
+class Transaction:
+    """The outcome of `Node.submit`, `endorse` or `evaluate`. It is truthy if `ok` is true."""
+
     ok: bool
     """Whether it was committed as valid, or endorsed or evaluated without an error."""
     code: str
@@ -149,33 +130,8 @@ class _Transaction(NamedTuple):
     """Number of the block that contains the transaction, or 0 if there is none."""
     latency: float
     """Time from the call until the transaction ended [s]."""
-
-
-class Transaction(ExtraFields, _Transaction):  # type: ignore[misc]  # for _make and _replace
-    """The outcome of `Node.submit`, `endorse` or `evaluate`. It is truthy if `ok` is true.
-
-    It unpacks into seven fields, without `prepared`.
-    """
-
-    __match_args__ = ("ok", "code", "value", "error", "id", "block", "latency", "prepared")
-
     prepared: Prepared | None = None
     """None unless it was endorsed. Only then can `Node.submit` take the transaction."""
-
-    def __new__(
-        cls,
-        ok: bool,
-        code: str,
-        value: str,
-        error: str,
-        id: str,
-        block: int,
-        latency: float,
-        prepared: Prepared | None = None,
-    ) -> Self:
-        transaction = tuple.__new__(cls, (ok, code, value, error, id, block, latency))
-        transaction.__dict__["prepared"] = prepared
-        return transaction
 
     def __bool__(self) -> bool:
         return self.ok

@@ -511,10 +511,21 @@ class Node(Participant):
         future: Future[Transaction] = Future()
         self._count_instant()
 
-        def take(ok: bool, code: str, value: bytes, payload: bytes, *others: Any) -> None:
+        def take(
+            ok: bool,
+            code: str,
+            value: bytes,
+            payload: bytes,
+            error: str,
+            id: str,
+            block: int,
+            latency: float,
+        ) -> None:
             payload = payload or call.payload
             prepared = replace(call, payload=payload) if payload else None
-            future._finish(Transaction._make((ok, code, to_text(value), *others, prepared)))
+            future._finish(
+                Transaction(ok, code, to_text(value), error, id, block, latency, prepared)
+            )
 
         self._device.invoke(
             list(call.arguments),

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import copy
 import os
-import warnings
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Mapping
 
@@ -146,13 +145,6 @@ class Scenario:
     def has(self, part: str) -> bool:
         """Whether the scenario has a section, such as `keyVerification`, `devices`, `mqtt` or `fabric`."""
         return self.core.has(part)
-
-    @property
-    def kind(self) -> str:
-        """`key-verification` or `ledger`. Deprecated: a scenario can combine many sections, so use `has`."""
-        warnings.warn("Scenario.kind is deprecated: use Scenario.has with the name of a section", DeprecationWarning,
-                      stacklevel=2)
-        return "key-verification" if self.has("keyVerification") else "ledger"
 
     @property
     def warnings(self) -> list[str]:

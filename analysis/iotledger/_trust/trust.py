@@ -40,8 +40,6 @@ class Trust:
     two lines. Empty if there are none."""
     costs: Sequence[Cost] = field(default=(), repr=False)
     """Each profile and built-in cost model in use, that with the most important caveat first."""
-    brief: str = field(default="", repr=False)
-    """Deprecated: the same as `text`."""
     table: Table | None = field(default=None, repr=False)
     """The costs as text: `head` and `rows`."""
 
@@ -152,7 +150,7 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
                 found[title] = remark
     reached = windows.find(tables, sorted(points))
     text = remarks.write([*found.values(), *remarks.of_windows(reached)])
-    return Trust(text, [cost for _, cost in rows], text, _table(rows, len(tables.points)))
+    return Trust(text, [cost for _, cost in rows], _table(rows, len(tables.points)))
 
 
 def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:

@@ -36,7 +36,6 @@ from . import (
     bottleneck,
     capacity_sentences,
     choice_sentences,
-    former_best,
     overload_sentences,
     sweep_sentences,
     trust_focus,
@@ -108,9 +107,6 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         warnings.append(f"Only {tables.unfinished}. The results cover only the finished runs.")
     main = selection.most_affected(competing) if competing else None
     regions = Regions(tables, places)
-    marks = answer_table.find_marks(
-        judgments, set(former_best.find_best(main, regions.axes, judgments)), names_clauses=False
-    )
     marked = [point for point, judgment in judgments.items() if judgment.overload]
     if main and main.unit == "s":  # its range leaves out the overloaded points
         main = selection.most_affected(competing, marked)
@@ -231,7 +227,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         runs={point: len(runs) for point, runs in tables.runs.items()},
         stage=answer_marks.describe_stages(tables) if tables.is_staged else "",
         main=main,
-        marks=marks,
+        marks=answer_table.find_marks(judgments, winners, names_clauses=False),
         not_simulated=heading.not_simulated,
         judgments=judgments,
         choice=heading.choice,

@@ -112,7 +112,7 @@ class Answer:
     main: Figure | None = field(default=None, repr=False)
     """The figure that the key `best` is about, or else that the sentences lead with."""
     marks: Mapping[int, Sequence[str]] = field(default_factory=dict, repr=False)
-    """The marks of each point, such as `overloaded`. Its `*` is deprecated, like `best`."""
+    """The marks of each point, such as `overloaded`, or `*` if it is among `chosen`."""
     not_simulated: Sequence[str] = field(default=(), repr=False)
     """The options of `mqtt.config` that may change the answer, but were not simulated."""
     judgments: Mapping[int, Judgment] = field(default_factory=dict, repr=False)
@@ -137,11 +137,6 @@ class Answer:
     """The label of a figure other than the main one, if a sweep's last sentence only gives its
     range. The terminal omits that sentence if its table has all values of the figure.
     """
-
-    @property
-    def best(self) -> list[int]:
-        """Deprecated: the best points as release 1.1.0 guessed them. Use `chosen`."""
-        return [point for point, words in self.marks.items() if BEST in words]
 
     @property
     def is_sweep(self) -> bool:

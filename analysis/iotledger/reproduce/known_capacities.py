@@ -163,7 +163,7 @@ def _mqtt_window(generator: random.Random, load: Load) -> Keys:
         **_traffic(load, generator.randint(1, 8)),
         "network.links": [{"nodes": "subscriber1", "delay": delay}],
         "mqtt": {"qos": 1, "maxInflightMessages": window, "maxQueuedMessages": queue},
-        "mqtt.mosquitto": "2.0.13",  # earlier releases do not keep to the window
+        "mqtt.mosquitto": "2.0.13",  # up to 2.0.12, it does not keep to the window
     }
 
 
