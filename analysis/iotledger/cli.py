@@ -18,7 +18,7 @@ import warnings
 from typing import Sequence
 
 from ._base import interrupts
-from ._commands import bench, calibrate, compare, find, report, reproduce, run, sensitivity, serve, trace
+from ._commands import calibrate, compare, find, report, reproduce, run, sensitivity, serve, trace
 from ._commands import caliper_options, check, explain, explore, helping, init, listing
 from ._commands.arguments import Parser
 from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
@@ -26,8 +26,15 @@ from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
 RUN_POINT = "iotledger._runs.worker:run_point"
 
 
-def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> int:
-    """Runs a command. @param run_point `module:function` that makes one run in a worker process"""
+def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT,
+         parser: argparse.ArgumentParser | None = None) -> int:
+    """Runs a command, and returns its exit code.
+
+    Args:
+        arguments: Those of the command line by default.
+        run_point: The `module:function` that makes one run in a worker process.
+        parser: Takes the place of `make_parser()`, for a command outside this package.
+    """
     gc.set_threshold(200_000)  # at Python's 700, it searches what libraries load for garbage again and again
     atexit.register(gc.freeze)  # and several more times at its exit
     _prepare_streams()
@@ -37,7 +44,8 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
 
         executors.join_if_asked(arguments)
     try:
-        options = make_parser().parse_args(caliper_options.without_other_flags([_utf8(text) for text in arguments]))
+        parser = parser or make_parser()
+        options = parser.parse_args(caliper_options.without_other_flags([_utf8(text) for text in arguments]))
         options.run_point = run_point
         interrupts.heed()
         with warnings.catch_warnings(), interrupts.undisguised():
@@ -75,7 +83,7 @@ def make_parser() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(required=True, metavar="COMMAND", parser_class=Parser)
     for command in (helping, listing, init, check, explain):
         command.add_parser(commands)
-    for command in (run, serve, find, explore, sensitivity, report, trace, compare, calibrate, bench, reproduce):
+    for command in (run, serve, find, explore, sensitivity, report, trace, compare, calibrate, reproduce):
         command.add_parser(commands)
     return parser
 

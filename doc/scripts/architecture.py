@@ -59,7 +59,7 @@ LAYERS = [
 PACKAGES = ["_base", "_measured", "_store", "_figures", "_subjects", "_trust", "_evaluation", "_judging",
             "_wording", "_results", "_parts", "_runs",
             "_find", "_explore", "_compare", "_sensitivity", "_trace", "_serve", "_writing",
-            "_calibrate", "reproduce", "_bench",
+            "_calibrate", "reproduce",
             "_commands"]
 PYTHON = ROOT / "analysis" / "iotledger"
 COLOURS = {"helper": "#efe3f5", "model/fabric": "#fbe8d3", "model/platform": "#fbe8d3", "model": "#dcebf7"}

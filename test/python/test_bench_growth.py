@@ -8,8 +8,7 @@ import json
 import pytest
 
 import iotledger as il
-from iotledger import cli
-from iotledger._bench import bench_growth, growth_scenarios
+from benchmarks import bench_growth, command, growth_scenarios
 
 MULTIPLIED = growth_scenarios.all_multiplied()
 MEASURED = [multiplied for multiplied in MULTIPLIED.values() if not multiplied.bounded]
@@ -51,7 +50,7 @@ def test_a_ratio_above_13_is_a_missed_goal_unless_the_protocol_is_quadratic(
     monkeypatch.setattr(bench_growth, "_measure", measure)
     only = ["--only", "hosts", "--only", "wifi.*.nodes", "--only", "answer"]
 
-    assert cli.main(["bench", "growth", "--out", str(tmp_path), *only]) == 0
+    assert command.main(["growth", "--out", str(tmp_path), *only]) == 0
 
     report = json.loads((tmp_path / "growth.json").read_text())
     assert [row["ratios"]["check cpu_s"] for row in report["rows"]] == [10, 10]

@@ -11,8 +11,7 @@ import sys
 
 import pytest
 
-from iotledger import cli
-from iotledger._bench import bench_build, bench_commands, bench_peers, bench_scale, stopwatch
+from benchmarks import bench_build, bench_commands, bench_peers, bench_scale, command, stopwatch
 
 ROUND = """
 devices = int(options["devices"])
@@ -82,7 +81,7 @@ def bench(tmp_path, monkeypatch):
                 (START + text).format(python=sys.executable, two=two, table=table), encoding="utf-8"
             )
             (tmp_path / name).chmod(0o755)
-        return cli.main(["bench", *what, "--out", str(tmp_path), "--repetitions", str(repetitions)])
+        return command.main([*what, "--out", str(tmp_path), "--repetitions", str(repetitions)])
 
     monkeypatch.setattr(bench_peers, "PROGRAMS", tmp_path)
     monkeypatch.setattr(bench_scale, "DRIVER", tmp_path / "iot-ledger")
@@ -206,9 +205,9 @@ if not os.path.exists(os.environ["CCACHE_DIR"]):
     (tmp_path / "build/build.ninja").write_text("".join(f"build {unit}: cc\n" for unit in units))
     lines = [f"0\t{time}\t0\t{unit}\t0\n" for unit, time in units.items()]
     (tmp_path / "build/.ninja_log").write_text("# ninja log v5\n" + "".join(lines))
-    for command in ("init", "add .", "-c user.name=a -c user.email=a@example.org commit -m first"):
+    for step in ("init", "add .", "-c user.name=a -c user.email=a@example.org commit -m first"):
         subprocess.run(
-            ["git", *command.split()],
+            ["git", *step.split()],
             cwd=tmp_path,
             check=True,
             capture_output=True,

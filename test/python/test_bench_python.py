@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from iotledger._bench import bench_python
+from benchmarks import bench_python
 
 
 @pytest.mark.long

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from benchmarks.command import make_parser as make_bench_parser
 from iotledger import _core, cli
 from iotledger._commands import caliper_options
 from iotledger._serve.serve import Wishes
@@ -52,6 +53,9 @@ def mistakes_in(arguments):
     """What `check` says of a command's scenario, overrides and condition. None if the reader writes
     the scenario.
     """
+    if arguments[0] == "bench":
+        make_bench_parser().parse_args(arguments[1:])
+        return None
     options = PARSER.parse_args(arguments)
     name = str(getattr(options, "scenario", ""))
     if not (Path(name).is_file() or Path("scenarios", f"{name}.yaml").is_file()):

@@ -16,6 +16,7 @@ from pathlib import Path
 import pytest
 
 import iotledger as il
+from benchmarks.command import make_parser as make_bench_parser
 from iotledger import cli
 from iotledger._base import machine
 from iotledger._base.points import expand
@@ -39,7 +40,7 @@ class Checkout:
         self.calls = folder / "calls"
         self.calls.touch()
         shutil.copy(ROOT / "iot-ledger", folder)
-        for name in ("CITATION.cff", "analysis", "scenarios", "tools"):
+        for name in ("CITATION.cff", "analysis", "bench", "scenarios", "tools"):
             (folder / name).symlink_to(ROOT / name)
         for name in ("apt-get", "ninja"):
             self.replace(name, f'echo {name} "$@" >>calls')
@@ -94,6 +95,20 @@ def test_the_help_of_a_command_installs_and_compiles_nothing(checkout, command):
     assert re.match(rf"usage: (\./)?iot-ledger {command}\b.*?\n\n[A-Z]", done.stdout, re.DOTALL)
     assert checkout.run("help", command).stdout == done.stdout
     assert checkout.calls.read_text() == ""
+
+
+def test_the_help_of_bench_lists_the_benchmarks(checkout):
+    text = checkout.run("help", "bench").stdout
+
+    assert "--baseline" in text and text == checkout.run("bench", "peers", "-h").stdout
+
+
+@pytest.mark.parametrize("command", ["bench", "bench growth --only faults", "install --prefix a"])
+def test_the_package_leaves_a_command_of_the_script_to_it(command, capsys):
+    name, *arguments = command.split()
+
+    assert cli.main([name, *arguments]) == 2
+    assert capsys.readouterr().err == f"{name}: run it as ./iot-ledger in the source directory\n"
 
 
 def test_the_command_line_loads_no_library():
@@ -624,9 +639,16 @@ def test_a_python_without_pandas_is_told_so_before_it_simulates():
     assert re.search("no pandas.* /usr/bin/python3", done.stderr)
 
 
-@pytest.mark.parametrize("command", ["serve quickstart", "calibrate --broker mosquitto", "bench"])
-def test_a_command_that_needs_linux_says_so(monkeypatch, command):
-    options = cli.make_parser().parse_args(command.split())
+@pytest.mark.parametrize(
+    "make_parser, command",
+    [
+        (cli.make_parser, "serve quickstart"),
+        (cli.make_parser, "calibrate --broker mosquitto"),
+        (make_bench_parser, "all"),
+    ],
+)
+def test_a_command_that_needs_linux_says_so(monkeypatch, make_parser, command):
+    options = make_parser().parse_args(command.split())
     monkeypatch.setattr(sys, "platform", "darwin")
     monkeypatch.delattr(os, "sched_getaffinity")
 

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 import iotledger as il
+from benchmarks import bench_search
 from iotledger import cli
-from iotledger._bench import bench_search
 from iotledger._explore.guide import Guide
 from test_explore import TRAFFIC, designs  # noqa: F401
 from test_real_chaincode import needs_node

@@ -8,8 +8,8 @@ import math
 import pytest
 
 import iotledger as il
+from benchmarks import bench_many_peers
 from iotledger import cli
-from iotledger._bench import bench_many_peers
 
 MEMBERSHIP = "fabric.gossip.membership"
 MODES = ("messages", "load")

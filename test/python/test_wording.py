@@ -126,7 +126,7 @@ def strings_in(path):
 
 def messages():
     """Errors, warnings, what commands print, the report's texts, and the help of attributes."""
-    for top in ("analysis", "bindings", "helper", "model", "utils"):
+    for top in ("analysis", "bench/benchmarks", "bindings", "helper", "model", "utils"):
         for path in sorted((ROOT / top).rglob("*.*")):
             name = str(path.relative_to(ROOT))
             if path.suffix in (".py", ".cc", ".h") and name not in DATA:

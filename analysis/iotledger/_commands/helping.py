@@ -46,6 +46,11 @@ SCRIPT_COMMANDS = {
         "mosquitto compares the simulator with a real broker, and also takes --cases N, --seed S, "
         "--record FILE and --replay FILE. See doc/architecture.rst.",
     ),
+    "bench": (
+        "[WHAT]",
+        "Benchmark the simulator's run time and memory use. In the source directory, "
+        "'./iot-ledger bench --help' lists the benchmarks.",
+    ),
 }
 
 
@@ -54,6 +59,11 @@ class MainParser(Parser):
 
     def format_help(self) -> str:
         return OVERVIEW.read_text(encoding="utf-8")
+
+    def parse_known_args(self, *given: Any, **named: Any) -> tuple[Any, list[str]]:
+        """Parse the command line. Only the script knows the arguments of its own commands."""
+        options, unknown = super().parse_known_args(*given, **named)
+        return options, [] if options.command is _refuse else unknown
 
 
 class PrintVersion(argparse.Action):
@@ -73,7 +83,6 @@ def add_parser(commands: Commands) -> None:
     for name, (arguments, description) in SCRIPT_COMMANDS.items():
         usage = f"./iot-ledger {name} {arguments}"
         command = commands.add_parser(name, usage=usage, description=description)
-        command.add_argument("ignored", nargs="*", help=argparse.SUPPRESS)
         command.set_defaults(command=_refuse, name=name)
     command = commands.add_parser("help", description="List the commands, or describe one.")
     command.add_argument("name", metavar="COMMAND", nargs="?", choices=commands.choices)

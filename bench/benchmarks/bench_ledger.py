@@ -16,7 +16,7 @@ import tempfile
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .._base.places import DATA
+from iotledger._base.places import DATA
 from .bench_goals import PROGRAMS, Goal, ask_scenario, in_turn, publish
 
 SCENARIO = DATA / "bench" / "ledger-paper.yaml"

@@ -19,10 +19,11 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable
 
-from .._base.places import DRIVER
-from .._explore.search import EXAMINED_SCHEDULES, explore
-from .._runs import single
-from .._runs.scenario import Scenario
+from iotledger._base.places import DRIVER
+from iotledger._explore.search import EXAMINED_SCHEDULES, explore
+from iotledger._runs import single
+from iotledger._runs.scenario import Scenario
+
 from .bench_goals import BenchError, Goal, in_turn, publish
 from .stopwatch import time_command
 

@@ -1,23 +1,30 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench`: measures what simulating costs."""
+"""The command `bench`: its arguments, and which benchmarks they select."""
 
 from __future__ import annotations
 
 import argparse
 import sys
 from pathlib import Path
+from typing import Sequence
 
-from .._base import places
-from .arguments import Commands, to_count, to_path
-from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, one_line, require_linux
+from iotledger import cli
+from iotledger._base import places
+from iotledger._commands.arguments import Parser, to_count, to_path
+from iotledger._commands.errors import DONE, FAILED, BadInput, one_line, require_linux
 
 
-def add_parser(commands: Commands) -> None:
-    """Adds the command and its arguments."""
-    bench = commands.add_parser(
-        "bench",
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Run the command with the arguments that follow `bench`, and return its exit code."""
+    return cli.main(arguments, parser=make_parser())
+
+
+def make_parser() -> Parser:
+    """Return the parser of the arguments that follow `bench`."""
+    bench = Parser(
+        prog="iot-ledger bench",
         description="Benchmark the simulator's run time and memory use.",
     )
     bench.add_argument(
@@ -87,11 +94,12 @@ def add_parser(commands: Commands) -> None:
         "'explore': search only this design; can be repeated",
     )
     bench.set_defaults(command=execute)
+    return bench
 
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from .._bench import (
+    from . import (
         bench,
         bench_answer,
         bench_bft,
@@ -108,11 +116,9 @@ def execute(options: argparse.Namespace) -> int:
         bench_scale,
         bench_search,
     )
-    from .._bench.bench_goals import BenchError
+    from .bench_goals import BenchError
 
     require_linux("bench")  # /proc
-    if not places.DRIVER.is_file():
-        raise BadInput(f"bench: {NOT_INSTALLED}")
     baseline = options.baseline.absolute() if options.baseline else None
     if baseline and options.what not in ("ledger", "commands", "build", "peers", "explore"):
         raise BadInput(

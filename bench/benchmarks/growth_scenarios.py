@@ -13,10 +13,10 @@ from typing import Any, Mapping
 
 import yaml
 
-from .. import _core
-from .._base.places import DRIVER
-from .._base.points import yaml_text, yaml_value
-from .._writing.key_examples import example_of
+from iotledger import _core
+from iotledger._base.places import DRIVER
+from iotledger._base.points import yaml_text, yaml_value
+from iotledger._writing.key_examples import example_of
 
 FOLDER = DRIVER.parent / "bench"  # has growth.yaml, and the device program
 LIST_SHAPES = ("named", "list", "rules", "groups", "texts", "names", "nodes")

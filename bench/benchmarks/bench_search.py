@@ -23,18 +23,19 @@ from typing import Any, Callable, Mapping, Sequence
 
 import yaml
 
-from .._base.places import DRIVER
-from .._explore.default_limit import SCHEDULES
-from .._explore.drawing import add_details
-from .._explore.guide import Guide
-from .._explore.requests import Trial
-from .._explore.runner import Runner, make_job
-from .._explore.schedules import Fault, Schedule
-from .._explore.search import explore
-from .._explore.space import Space
-from .._explore.trials import Budget, Strategy, try_schedules
-from .._runs.executors import default_jobs
-from .._runs.scenario import Scenario
+from iotledger._base.places import DRIVER
+from iotledger._explore.default_limit import SCHEDULES
+from iotledger._explore.drawing import add_details
+from iotledger._explore.guide import Guide
+from iotledger._explore.requests import Trial
+from iotledger._explore.runner import Runner, make_job
+from iotledger._explore.schedules import Fault, Schedule
+from iotledger._explore.search import explore
+from iotledger._explore.space import Space
+from iotledger._explore.trials import Budget, Strategy, try_schedules
+from iotledger._runs.executors import default_jobs
+from iotledger._runs.scenario import Scenario
+
 from .bench_explore import time_cpu_ms
 from .bench_goals import BenchError, Goal, in_turn, publish
 

@@ -13,14 +13,15 @@ import json
 import statistics
 import sys
 import tempfile
-import time
 from pathlib import Path
 from typing import Any, Mapping
 
-from .._base.places import DRIVER
+from iotledger._base.places import DRIVER
+
 from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, in_turn, publish
 
 SCENARIO = DRIVER.parent / "bench" / "meters.yaml"
+PYTHON_COST = DRIVER.parent / "bench" / "python_cost.py"
 # By packets a message takes ten times as long.
 CASES = {
     "packet level": {"network.fidelity": "packet", "devices.duration": "15min"},
@@ -74,7 +75,9 @@ def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
     ):
         first = ask_scenario(programs, SCENARIO, cpp, {**changes, "devices.meter.program": "meter"})
         second = ask(
-            Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"]
+            Path(sys.executable),
+            ["-P", str(PYTHON_COST), str(SCENARIO), python, json.dumps(changes)],
+            ["cpu_s"],
         )
         for table in Path(cpp).glob("*.csv"):
             if table.read_bytes() != Path(python, table.name).read_bytes():
@@ -88,22 +91,3 @@ def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
         "python_s": second["cpu_s"],
         "ratio": second["cpu_s"] / first["cpu_s"],
     }
-
-
-def _simulate(folder: str, changes: str) -> None:
-    """Does for the meters in Python what scenario-cost does."""
-    from .._base.traces import Traces
-    from .._runs.scenario import Scenario
-    from .._runs.session import Session
-
-    scenario = Scenario.load(SCENARIO).at_point(json.loads(changes))
-    began = time.process_time()
-    session = Session(scenario.core, 1, Path(folder), Traces().arguments(), scenario.objects)
-    session.start()
-    session.advance()
-    session.finish()
-    print(json.dumps({"cpu_s": time.process_time() - began}))
-
-
-if __name__ == "__main__":
-    _simulate(*sys.argv[1:])

@@ -12,9 +12,10 @@ from typing import Any
 
 import yaml
 
-from .._base.places import DRIVER
-from ..reproduce import capacity_designs
-from ..reproduce.capacity_designs import Design
+from iotledger._base.places import DRIVER
+from iotledger.reproduce import capacity_designs
+from iotledger.reproduce.capacity_designs import Design
+
 from .bench_goals import Goal, in_turn, publish
 from .stopwatch import time_command
 

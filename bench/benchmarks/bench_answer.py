@@ -13,8 +13,9 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from .._base.places import DRIVER
-from .._store import manifest
+from iotledger._base.places import DRIVER
+from iotledger._store import manifest
+
 from .bench_goals import BenchError, Goal, publish
 
 ARGUMENTS = ("run", "quickstart", "--set", "sweep={}", "--set", "keyVerification.devices=3")

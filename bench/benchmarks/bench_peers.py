@@ -16,7 +16,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
-from .._store import manifest
+from iotledger._store import manifest
+
 from . import bench_commands, bench_scale
 from .bench import BARE, OURS, ask_round
 from .bench_commands import DRIFT, HEAD, NOISE, ROOT, Runner, compare, to_cells

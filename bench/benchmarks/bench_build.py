@@ -9,8 +9,9 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from .._base.machine import count_cores
-from .._base.places import DRIVER
+from iotledger._base.machine import count_cores
+from iotledger._base.places import DRIVER
+
 from .bench_commands import HEAD, ROOT, compare, to_cells
 from .bench_goals import Goal, in_turn, publish
 from .build_schedule import read_steps, schedule

@@ -15,7 +15,8 @@ import statistics
 import tempfile
 from pathlib import Path
 
-from .._base.places import DRIVER
+from iotledger._base.places import DRIVER
+
 from .bench_goals import PROGRAMS, BenchError, Goal, ask_scenario, in_turn, publish
 
 SCENARIO = DRIVER.parent / "bench" / "chaincode.yaml"

@@ -17,10 +17,10 @@ from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
 
-from .._base.places import DATA
-from .._base.progress import for_stream
-from .._base.interrupts import how_ended
-from .._runs.workers import tuned_environment
+from iotledger._base.places import DATA
+from iotledger._base.progress import for_stream
+from iotledger._base.interrupts import how_ended
+from iotledger._runs.workers import tuned_environment
 
 PROGRAMS = DATA / "build" / "bench"
 Turn = TypeVar("Turn")

@@ -13,7 +13,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .._base.places import DRIVER
+from iotledger._base.places import DRIVER
+
 from .bench_goals import Goal, in_turn, publish
 from .stopwatch import time_command
 

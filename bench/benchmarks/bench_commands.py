@@ -14,7 +14,8 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
-from .._base.places import DRIVER
+from iotledger._base.places import DRIVER
+
 from .bench_goals import Goal, in_turn, publish
 from .stopwatch import disk_space, time_command
 

@@ -10,7 +10,8 @@ import tempfile
 from pathlib import Path
 from typing import Any, Mapping, NamedTuple, Sequence
 
-from .._base.places import DRIVER
+from iotledger._base.places import DRIVER
+
 from .bench_goals import BenchError, Goal, in_turn, publish
 from .growth_scenarios import Multiplied, all_multiplied
 from .stopwatch import time_command

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .._base.places import DATA, DRIVER
+from iotledger._base.places import DATA, DRIVER
 from .bench_goals import PROGRAMS, Goal, ask_scenario, in_turn, publish
 from .stopwatch import time_command
 
