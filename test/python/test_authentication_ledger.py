@@ -55,6 +55,21 @@ def test_a_wait_takes_no_core_and_needs_no_ledger():
     assert "peer" not in set(result.nodes["role"])
 
 
+@pytest.mark.parametrize(
+    "step, waits",
+    [({}, {"meter.wait": 7}), ({"wait": "0.5s"}, {"meter.wait": 7, "authentication.wait": 0.5})],
+)
+def test_the_end_of_a_name_selects_a_recorded_value_and_the_stage_if_there_is_one(step, waits):
+    async def meter(node):
+        node.record(wait_s=7)
+
+    keys = {"devices": {"duration": "3s", "meter": {"program": meter}}, "answer": ["wait"]}
+
+    figures = run(exchange(**step), keys=keys).answer.figures
+
+    assert {figure.quantity: figure.values[1] for figure in figures} == pytest.approx(waits)
+
+
 def test_what_is_in_flight_at_the_time_limit_has_failed():
     result = run(exchange(wait="2s"), 10, {"timeLimit": "3s"})
 
