@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import Any, Mapping, NamedTuple, Sequence
 
 from iotledger._base.places import DRIVER
+from iotledger._commands.errors import BadInput
 
-from .bench_goals import BenchError, Goal, in_turn, publish
+from .bench_goals import Goal, in_turn, publish
 from .growth_scenarios import Multiplied, all_multiplied
 from .stopwatch import time_command
 
@@ -52,11 +53,11 @@ def run(out: Path, repetitions: int, only: Sequence[str] = ()) -> None:
     """Measure, print the table, and write growth.json and growth.md.
 
     @param only names of what to multiply; by default, everything
-    @throws BenchError if a name is unknown, or a command fails
+    @throws BadInput if a name is unknown; BenchError if a command fails
     """
     known = all_multiplied()
     if unknown := [name for name in only if name not in known]:
-        raise BenchError(f"--only: expected one of {', '.join(known)}, got '{unknown[0]}'")
+        raise BadInput(f"--only: expected one of {', '.join(known)}, got '{unknown[0]}'")
     chosen = [known[name] for name in only or known]
     measured = [multiplied for multiplied in chosen if not multiplied.bounded]
     turns = [

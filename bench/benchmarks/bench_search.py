@@ -24,6 +24,7 @@ from typing import Any, Callable, Mapping, Sequence
 import yaml
 
 from iotledger._base.places import DRIVER
+from iotledger._commands.errors import BadInput
 from iotledger._explore.default_limit import SCHEDULES
 from iotledger._explore.drawing import add_details
 from iotledger._explore.guide import Guide
@@ -109,11 +110,11 @@ def run(out: Path, repetitions: int, baseline: Path | None, only: Sequence[str])
 
     @param repetitions searches of each corrected design @param baseline another release's folder
     @param only names of designs; empty: all
-    @throws BenchError if a name is unknown, or a search cannot be made
+    @throws BadInput if a name is unknown; BenchError if a search cannot be made
     """
     designs = read_designs()
     if unknown := [name for name in only if name not in designs]:
-        raise BenchError(f"--only: expected one of {', '.join(designs)}, got '{unknown[0]}'")
+        raise BadInput(f"--only: expected one of {', '.join(designs)}, got '{unknown[0]}'")
     out.mkdir(parents=True, exist_ok=True)
     chosen = [designs[name] for name in only or designs]
     rows = in_turn(chosen, partial(_measure, repetitions, baseline))

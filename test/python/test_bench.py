@@ -211,3 +211,10 @@ def test_bench_programs_that_fail_are_named(tmp_path, monkeypatch, capfd, text, 
     monkeypatch.setattr(bench, "PROGRAMS", tmp_path)
     assert call("verification", "--out", tmp_path / "out") == 1
     assert said in capfd.readouterr().err.splitlines()[-1]
+
+
+@pytest.mark.parametrize("what", ["growth", "explore"])
+def test_an_unknown_name_is_bad_input(what, tmp_path, capfd):
+    assert call(what, "--only", "nonsense", "--out", tmp_path) == 2
+    (line,) = capfd.readouterr().err.splitlines()
+    assert line.startswith("--only: expected one of ") and line.endswith("got 'nonsense'")

@@ -174,7 +174,8 @@ def test_history_bytes_and_statuses():
         assert history[2][1] - history[0][1] == pytest.approx(sent[2][0] - sent[0][0], abs=0.005)
         assert [change[2] for change in history] == ["\udcff\0\udcfe", None, "\udc80"]
         assert (await node.evaluate("get", "a")).value == "\udc80"
-        assert (await node.submit("answer", 399))[:3] == (True, "VALID", "made")
+        made = await node.submit("answer", 399)
+        assert (made.ok, made.code, made.value) == (True, "VALID", "made")
         assert (await node.evaluate("answer", 400)).error.endswith("chaincode response 400, a note")
         assert (await node.evaluate("answer", 404)).error.endswith(
             "chaincode response 404, no such meter"
