@@ -47,6 +47,8 @@ def test_every_pattern_of_the_long_tests_matches_a_cpp_test():
 def run_ci(folder, broken=""):
     """Add a commit to a repository whose driver only reports its arguments, and run .ci/run."""
     shutil.copytree(ROOT / ".ci", folder / ".ci", dirs_exist_ok=True)
+    (folder / "tools").mkdir(exist_ok=True)
+    shutil.copy(ROOT / "tools" / "suites.sh", folder / "tools")
     (folder / "iot-ledger").write_text(FAKE_DRIVER.format(broken=broken))
     (folder / "iot-ledger").chmod(0o755)
     git = ["git", "-C", folder, "-c", "user.name=test", "-c", "user.email=test@example.org"]
@@ -55,9 +57,16 @@ def run_ci(folder, broken=""):
     return subprocess.run([folder / ".ci" / "run"], capture_output=True, text=True)
 
 
-def test_three_successive_commits_run_the_three_groups(tmp_path):
+def ask_shell(script):
+    """Return the words that a script prints with the variables and functions of the tests."""
+    command = ["bash", "-c", f"root=$PWD; source tools/test.sh; {script}"]
+    return subprocess.check_output(command, cwd=ROOT, text=True).split()
+
+
+def test_successive_commits_run_all_groups(tmp_path):
+    numbers = ask_shell('echo "${!groups[@]}"')
     groups = set()
-    for _ in range(3):
+    for _ in numbers:
         done = run_ci(tmp_path)
         default, lint, group = re.findall(r"called: (.*)", done.stdout)
         groups.add(group)
@@ -65,7 +74,7 @@ def test_three_successive_commits_run_the_three_groups(tmp_path):
         assert (default, lint) == ("test", "test lint")
         assert (done.returncode, done.stdout.splitlines()[-1]) == (0, "15 passed, 0 failed")
 
-    assert groups == {"test group 1", "test group 2", "test group 3"}
+    assert groups == {f"test group {number}" for number in numbers}
 
 
 @pytest.mark.parametrize(
@@ -101,13 +110,24 @@ def test_the_tally_names_the_failed_tests(tmp_path):
 
 
 def test_each_slow_suite_is_in_one_group():
-    script = 'root=$1; source "$root/tools/test.sh"; echo "${groups[@]}"'
-    suites = subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
+    parts = ask_shell('echo "${groups[@]}"')
+    whole = [part for part in parts if not part.startswith("long-")]
 
-    assert sorted(suites) == "contrib docs fuzz libcxx long mosquitto newest sanitize serve".split()
+    assert sorted(whole) == "contrib docs fuzz libcxx mosquitto newest sanitize serve".split()
+    assert sorted(ask_shell('echo "${slow_suites[@]}"')) == sorted([*whole, "long"])
 
 
-@pytest.mark.parametrize("arguments", [[], ["0"], ["4"], ["one"], ["1", "2"]], ids=str)
+def test_each_long_test_is_in_one_group():
+    shares = [part for part in ask_shell('echo "${groups[@]}"') if part.startswith("long-")]
+    patterns = ask_shell("list_long_patterns")
+
+    picked = [ask_shell(f"list_long_patterns | pick_share {share}") for share in shares]
+
+    assert all(picked) and sorted(sum(picked, [])) == sorted(patterns)
+    assert ask_shell("list_long_patterns | pick_share long") == patterns
+
+
+@pytest.mark.parametrize("arguments", [[], ["0"], ["9"], ["one"], ["1", "2"]], ids=str)
 def test_a_wrong_group_is_refused_in_one_line(arguments):
     command = [ROOT / "iot-ledger", "test", "group", *arguments]
     done = subprocess.run(command, capture_output=True, text=True)
