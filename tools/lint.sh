@@ -3,10 +3,11 @@
 # SPDX-License-Identifier: GPL-2.0-only
 
 # Lints sources, for the driver (which sets root, build, python set_up and build_targets): their format, what compilers
-# and linters warn of, types, and import cycles. Those that tools/not-linted.txt names are left alone.
+# and linters warn of, types, import cycles, and that only the migrations know earlier releases. Those that
+# tools/not-linted.txt names are left alone.
 # shellcheck shell=bash disable=SC2154
 
-lint_packages=(clang-format clang-tidy shellcheck git black isort flake8 mypy
+lint_packages=(clang-format clang-tidy-22 shellcheck git black isort flake8 mypy
     python3-{nbclient,typeshed}) # the types of notebooks and of setuptools
 
 list_linted() { # list_linted PATTERN...
@@ -27,7 +28,6 @@ unify_sources() { # unify_sources FOLDER
         utils/mqtt-load/*) group=mqtt-load ;;
         utils/authentication-load/*) group=authentication-load ;;
         bench/* | examples/* | test/fuzz/* | utils/*) group=$(basename -- "$source" .cc) ;;
-        compatibility/*) group=helper ;;
         *) group=${source%%/*} ;;
         esac
         echo "#include \"$source\" // NOLINT" >>"$1/UnifiedSource-$group.cxx"
@@ -44,8 +44,8 @@ lint_unified() { # lint_unified FILE
     local checks=-misc-unused-using-decls,-bugprone-stringview-nullptr
     [[ $1 != */UnifiedSource-test.cxx ]] || checks+=",-clang-analyzer-*" # each assertion doubles the paths of a test
     # The analyzer takes fewer steps through a function than its default of 225,000, and none in the standard library.
-    clang-tidy --quiet --header-filter='\.cc$' --checks="$checks" "$1" -- -std=c++17 -I. -I"$build/include" \
-        -I"$build/proto" -Itest/support \
+    clang-tidy-22 --quiet --header-filter='\.cc$' --checks="$checks" "$1" -- -std=c++23 "$(name_gcc_library)" \
+        -I. -I"$build/include" -I"$build/proto" -Itest/support \
         -isystem "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')" \
         '-DIOT_LEDGER_TEST_DIR="test"' -Xclang -analyzer-config -Xclang max-nodes=5000,c++-stdlib-inlining=false \
         2>/dev/null
@@ -65,6 +65,10 @@ lint_python() { # lint_python FILE...
 
 lint_cycles() { # lint_cycles PACKAGE
     "$python" tools/import_cycles.py "$1"
+}
+
+lint_releases() { # lint_releases SCRIPT
+    "$python" "$1"
 }
 
 lint_types() { # lint_types FILE...
@@ -94,14 +98,15 @@ test_lint() { # test_lint REPORT (without .xml)
     local cases not_generated=':(exclude,attr:linguist-generated)' # see .gitattributes
     cases=$(
         export build python GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang-tidy is faster with huge pages
-        export -f lint_{cases,format,unified,black,isort,python,cycles,types,shell}
+        export -f lint_{cases,format,unified,black,isort,python,cycles,releases,types,shell} name_gcc_library leave_conda
         {
             list_linted '*.py' "$not_generated" | xargs echo black
             list_linted '*.py' | grep -v '^test/' | xargs echo types
             stat --format='%s unified %n' build/lint/*.cxx | sort -rn | cut -d ' ' -f 2- # the longest first
             list_linted '*.py' "$not_generated" | xargs echo python
             list_linted '*.py' "$not_generated" | xargs echo isort
-            echo cycles analysis/iotledger
+            printf 'cycles %s\n' analysis/iotledger bench/benchmarks
+            echo releases tools/release_knowledge.py
             list_linted '*.cc' '*.h' | xargs echo format
             list_linted '*.sh' iot-ledger .ci/run | xargs echo shell
         } | xargs -L 1 -P "$(nproc)" bash -c 'lint_cases "$@"' -

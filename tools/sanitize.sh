@@ -17,7 +17,7 @@ fuzzers=(mqtt-codec mqtt-broker mqtt-client scenario file message grpc raft bft 
 build_sanitized() { # build_sanitized TARGET...
     local plain=$build build=$sanitized # the plain build has compiled the tests
     local cmake_options=(-DCMAKE_BUILD_TYPE=Sanitize -DCMAKE_C_COMPILER=clang-22 -DCMAKE_CXX_COMPILER=clang++-22
-        "-DIOT_LEDGER_TESTS_FROM=$plain")
+        "-DCMAKE_CXX_FLAGS=$(name_gcc_library) ${CXXFLAGS:-}" "-DIOT_LEDGER_TESTS_FROM=$plain")
     local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang is faster with huge pages
     set_up "${sanitize_packages[@]}"
     # A folder that was configured without this option is configured again.

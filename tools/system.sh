@@ -211,6 +211,12 @@ leave_conda() {
     PATH=$kept
 }
 
+# Prints the option with which clang takes the standard library of g++. By itself, it takes the distribution's, which may
+# lack parts of C++23.
+name_gcc_library() {
+    echo "--gcc-install-dir=$(leave_conda && dirname -- "$(g++ -print-libgcc-file-name)")"
+}
+
 # Fetches a source package of Debian into FOLDER/source, leaving the system's apt configuration and lists alone.
 fetch_source() { # fetch_source PACKAGE FOLDER
     [[ ! -d $2/source ]] || return 0
