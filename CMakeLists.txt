@@ -5,10 +5,15 @@
 # One folder, two builds: inside an ns-3 source tree (as contrib/iot-ledger) ns-3's build_lib is
 # there and builds the module; anywhere else the project builds itself against an installed ns-3.
 if(COMMAND build_lib)
-  cmake_minimum_required(VERSION 3.20) # a tree chooses its own CMake, compiler and C++ standard
-else()
-  cmake_minimum_required(VERSION 4.4)
+  # As with ns-3's own modules, a tree whose tools are too old is built without this module.
+  include(cmake/requirements.cmake)
+  if(iot_ledger_missing)
+    message(${HIGHLIGHTED_STATUS} "Skipping contrib/iot-ledger: ${iot_ledger_missing}")
+    return()
+  endif()
 endif()
+cmake_minimum_required(VERSION 4.4)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # there are none, and each source would be read twice
 
 include(cmake/sources.cmake)
 

@@ -120,6 +120,7 @@ iot_ledger_add_component(platform contracts tools)
 
 # The whole libraries. Only they have the helpers, which no scenario needs.
 iot_ledger_link(iot-ledger ns3-iot-ledger base mqtt authentication tools helpers)
+target_compile_features(iot-ledger PUBLIC cxx_std_23)
 target_include_directories(iot-ledger PUBLIC "$<BUILD_INTERFACE:${CMAKE_BINARY_DIR}/include>")
 iot_ledger_link(iot-ledger-fabric ns3-iot-ledger-fabric ledger ledger-extras contracts platform ledger-helpers)
 target_link_libraries(iot-ledger-fabric PUBLIC iot-ledger)

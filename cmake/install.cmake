@@ -33,7 +33,18 @@ if(TARGET ns3::wifi)
   set_target_properties(iot-ledger-wifi PROPERTIES INSTALL_RPATH "$ORIGIN")
   install(TARGETS iot-ledger-wifi LIBRARY DESTINATION "${CMAKE_INSTALL_LIBDIR}")
 endif()
-install(FILES ${iot_ledger_headers} "${CMAKE_BINARY_DIR}/include/ns3/iot-ledger-module.h"
+# The installed headers begin with the same line as the forwarding ones. They get it when installing, as a change of a
+# header does not configure again.
+list(TRANSFORM iot_ledger_headers REPLACE ".*/" "${CMAKE_BINARY_DIR}/installed-headers/" OUTPUT_VARIABLE copies)
+install(
+  CODE "set(headers [[${iot_ledger_headers}]])
+        set(copies [[${copies}]])
+        foreach(header copy IN ZIP_LISTS headers copies)
+          file(READ \"${CMAKE_SOURCE_DIR}/\${header}\" text)
+          file(CONFIGURE OUTPUT \"\${copy}\" CONTENT [[${iot_ledger_first_line}@text@]] @ONLY)
+        endforeach()"
+)
+install(FILES ${copies} ${iot_ledger_requirements} "${CMAKE_BINARY_DIR}/include/ns3/iot-ledger-module.h"
         DESTINATION "${iot_ledger_headers_folder}/ns3"
 )
 
@@ -46,7 +57,7 @@ write_basic_package_version_file(
 string(REGEX MATCH "^[0-9.]+$" iot_ledger_ns3_version "${ns3_VERSION}") # a development head has no number
 configure_file(cmake/iot-ledger-config.cmake.in iot-ledger-config.cmake @ONLY)
 install(FILES "${CMAKE_BINARY_DIR}/iot-ledger-config.cmake"
-              "${CMAKE_BINARY_DIR}/iot-ledger-config-version.cmake"
+              "${CMAKE_BINARY_DIR}/iot-ledger-config-version.cmake" cmake/requirements.cmake
         DESTINATION "${iot_ledger_cmake_folder}"
 )
 iot_ledger_find_way(iot_ledger_prefix "${CMAKE_INSTALL_LIBDIR}/pkgconfig" "")

@@ -15,9 +15,6 @@ if(PkgConfig_FOUND)
   pkg_check_modules(nghttp2 QUIET IMPORTED_TARGET libnghttp2)
   pkg_check_modules(pcre2 QUIET IMPORTED_TARGET libpcre2-8)
 endif()
-if(POLICY CMP0167) # since CMake 3.30; in an ns-3 tree, CMake would warn that FindBoost is removed
-  cmake_policy(SET CMP0167 NEW)
-endif()
 find_package(Boost QUIET)
 find_package(nlohmann_json 3 QUIET)
 

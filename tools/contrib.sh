@@ -27,7 +27,7 @@ link_tree() { # link_tree NS3 TREE
         *) ln -s -- "$entry" "$2/${entry#"$1"/}" ;;
         esac
     done
-    for entry in CMakeLists.txt bench bindings cmake compatibility doc examples helper model profiles test utils; do
+    for entry in CMakeLists.txt bench bindings cmake doc examples helper model profiles test utils; do
         ln -s -- "$root/$entry" "$module/$entry"
     done
 }
@@ -61,8 +61,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
     if [[ -z $ns3 ]]; then
         fetch_ns3 || return 1
         ns3=$(dirname -- "$(compgen -G "$contrib/source/ns3-*/ns-3.*/test.py")") || return 1
-        # ns-3.37 does not compile with GCC 16, so this tree has Debian's compiler and CMake, and C++17.
-        local PATH=/usr/bin:$PATH
+        local -x CXXFLAGS=-Wp,-include,cstdint # the step that doc/ns-3.rst gives for an old tree
         options+=(-DNS3_WARNINGS_AS_ERRORS=ON)
         # The other builds run all other tests with this release of ns-3.
         options+=(-DIOT_LEDGER_TESTS=test/contrib/)
@@ -70,6 +69,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
         # These save compile time.
         options+=("-DCMAKE_PROJECT_NS3_INCLUDE=$root/test/contrib/unite-ns3.cmake")
         flags="-UNS3_LOG_ENABLE --param=ggc-min-heapsize=600000"
+        flags+=" -Wno-template-id-cdtor" # GCC 16 warns of ns-3.37's own singleton.h
     fi
     tree=$contrib/trees/${ns3//\//_}
     link_tree "$ns3" "$tree"

@@ -17,7 +17,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 BUILD = Path.cwd() / "cmake-cache"
-FOLDERS = ("bench", "bindings", "compatibility", "examples", "helper", "model", "test", "utils")
+FOLDERS = ("bench", "bindings", "examples", "helper", "model", "test", "utils")
 LEFT_OUT = (
     ROOT / "bench" / "simgrid-round.cc",  # needs SimGrid
     *ROOT.glob("test/fuzz/*.cc"),  # need the headers of clang's libFuzzer

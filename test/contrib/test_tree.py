@@ -25,12 +25,12 @@ def run(*command: str | Path, **environment: str | Path) -> str:
     return done.stdout + done.stderr
 
 
-def configure_anew(folder: Path, *options: str) -> str:
+def configure_anew(folder: Path, *options: str, cmake: str = "cmake") -> str:
     """Configures the same sources in folder/build, and leaves the tree as it is."""
     for entry in TREE.iterdir():  # ns-3 notes in its sources what was configured last
         if entry.is_symlink() or entry.name == "contrib":
             (folder / entry.name).symlink_to(entry)
-    return run("cmake", "-S", folder, "-B", folder / "build", *options)
+    return run(cmake, "-S", folder, "-B", folder / "build", *options)
 
 
 def test_a_scenario_file_runs(tmp_path):
@@ -52,9 +52,8 @@ def test_what_is_installed_needs_no_sources(tmp_path):
     hidden = (TREE / MODULE).rename(TREE / "contrib" / ".iot-ledger")
     try:
         source = ROOT / "examples" / "mtp-four-devices.cc"
-        standard = re.search(r"-std=\S+", (TREE / "cmake-cache" / "build.ninja").read_text("utf-8"))
         run("cmake", "-S", HERE / "installed", "-B", tmp_path / "build", f"-DSOURCE={source}",
-            f"-DCMAKE_PREFIX_PATH={prefix}", f"-DCMAKE_CXX_FLAGS={standard[0]}")
+            f"-DCMAKE_PREFIX_PATH={prefix}", "-DCMAKE_CXX_STANDARD=17")  # the target raises it
         run("cmake", "--build", tmp_path / "build")
         assert "datasend: 1 succeeded" in run(tmp_path / "build" / "user", LD_LIBRARY_PATH=prefix / "lib")
     finally:
@@ -76,6 +75,41 @@ def test_without_a_library_ns3_is_built_without_the_module(tmp_path):
 
     assert not re.search("CMake (Error|Warning).*iot-ledger", said)
     assert "iot-ledger" in said.partition("Modules that cannot be built:")[2]
+
+
+@pytest.mark.parametrize("cmake, compiler", [("cmake", "g++-12"), ("/usr/bin/cmake", "g++")])
+def test_with_older_tools_ns3_is_built_without_the_module(tmp_path, cmake, compiler):
+    if not shutil.which("g++-12"):
+        pytest.skip("needs the GCC and CMake of Debian 12")
+
+    said = configure_anew(tmp_path, f"-DCMAKE_CXX_COMPILER={compiler}", "-DNS3_ENABLED_MODULES=iot-ledger",
+                          "-DNS3_GTK3=OFF", cmake=cmake)
+
+    assert said.count("needs CMake 4.4, and GCC 16 or Clang 22") == 1
+    assert "iot-ledger" in said.partition("Modules that cannot be built:")[2]
+
+
+def test_what_links_the_module_is_cpp23_and_ns3_keeps_its_precompiled_headers():
+    commands = run("ninja", "-C", "cmake-cache", "-t", "commands").splitlines()
+
+    def find_command(source):
+        return next(command for command in commands if re.search(rf" -c \S*/{source}$", command))
+
+    for source in ("scratch-simulator.cc", "first-mqtt.cc", "library-component.cc"):
+        assert re.search(r"-std=\w+\+\+23", find_command(source)), source
+    for source in ("scratch-simulator.cc", "bench-scheduler.cc"):  # only the first links the module
+        has_tree_standard = re.search(r"-std=\S+", find_command(source))[0] in find_command("empty-main.cc")
+        assert ("stdlib_pch" in find_command(source)) == has_tree_standard
+
+
+@pytest.mark.parametrize("header", ["iot-ledger-module.h", "mqtt-client.h"])
+def test_a_header_refuses_an_older_standard_at_once(header):
+    command = ["c++", "-std=c++20", "-fsyntax-only", "-Ibuild/include", "-xc++", "-"]
+
+    done = subprocess.run(command, input=f"#include <ns3/{header}>", capture_output=True, text=True, check=False)
+
+    message, stop = re.findall(r" error: (.*)", done.stderr)
+    assert "needs C++23" in message and "stopped" in stop
 
 
 @pytest.mark.parametrize("extras", ["OFF", "ON"])

@@ -181,8 +181,9 @@ def test_commands_that_need_the_sources_say_so(command, prefix, tmp_path):
 def test_ones_own_program_by_cmake(prefix, tmp_path):
     (tmp_path / "CMakeLists.txt").write_text(
         f"""
-        cmake_minimum_required(VERSION 3.20)
+        cmake_minimum_required(VERSION 4.4)
         project(mine LANGUAGES CXX)
+        set(CMAKE_CXX_STANDARD 17) # the target raises it
         find_package(iot-ledger {VERSION} REQUIRED)
         add_executable(mine {ROOT}/examples/own-verification.cc)
         target_link_libraries(mine iot-ledger::iot-ledger)"""
@@ -206,7 +207,7 @@ def test_cmake_passes_over_another_release_of_ns3(prefix, tmp_path):
     (tmp_path / "ns3ConfigVersion.cmake").write_text("set(PACKAGE_VERSION 3.1)")
     (tmp_path / "CMakeLists.txt").write_text(
         """
-        cmake_minimum_required(VERSION 3.20)
+        cmake_minimum_required(VERSION 4.4)
         project(mine LANGUAGES CXX)
         find_package(iot-ledger REQUIRED)
         message(STATUS "took ${ns3_VERSION}.")"""
@@ -240,6 +241,37 @@ def test_ones_own_program_by_pkg_config(prefix, tmp_path):
         cwd=tmp_path,
         PKG_CONFIG_PATH=str(prefix / "lib" / "pkgconfig"),
     )
-    run("g++", "mine.cc", *flags.split(), "-o", "mine", cwd=tmp_path)
+    run("g++", "-std=c++17", "mine.cc", *flags.split(), "-o", "mine", cwd=tmp_path)
 
     assert run(tmp_path / "mine", cwd=tmp_path, LD_LIBRARY_PATH=str(prefix / "lib")) == "x86-server"
+
+
+@pytest.mark.parametrize("header", ["iot-ledger-module.h", "crypto-profile.h"])
+def test_an_installed_header_refuses_an_older_standard_at_once(header, prefix):
+    command = ["g++", "-std=c++17", "-fsyntax-only", f"-I{prefix}/include/iot-ledger", "-xc++", "-"]
+
+    done = subprocess.run(command, input=f"#include <ns3/{header}>", capture_output=True, text=True)
+
+    message, stop = re.findall(r" error: (.*)", done.stderr)
+    assert "needs C++23" in message and stop.startswith("stopped")
+
+
+@pytest.mark.parametrize(
+    "cmake, compiler, reason", [("cmake", "g++-12", "is 12."), ("/usr/bin/cmake", "g++", "is 3.")]
+)
+def test_the_cmake_package_refuses_older_tools(cmake, compiler, reason, prefix, tmp_path):
+    if not shutil.which("g++-12"):
+        pytest.skip("needs the GCC and CMake of Debian 12")
+    (tmp_path / "CMakeLists.txt").write_text(
+        """
+        cmake_minimum_required(VERSION 3.20)
+        project(mine LANGUAGES CXX)
+        find_package(iot-ledger REQUIRED)"""
+    )
+    options = [f"-DCMAKE_PREFIX_PATH={prefix}", f"-DCMAKE_CXX_COMPILER={compiler}"]
+
+    done = subprocess.run([cmake, *options, "."], cwd=tmp_path, capture_output=True, text=True)
+
+    said = " ".join(done.stderr.split())
+    assert said.count("CMake Error") == 1
+    assert "needs CMake 4.4, and GCC 16 or Clang 22" in said and reason in said

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 
 # A project of a user's, who has ns-3 with this module installed: one of our examples.
-cmake_minimum_required(VERSION 3.20)
+cmake_minimum_required(VERSION 4.4)
 project(user LANGUAGES C CXX)
 find_package(ns3 REQUIRED)
 if(NOT TARGET ns3::iot-ledger) # until ns-3.42
