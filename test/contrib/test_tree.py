@@ -97,9 +97,10 @@ def test_what_links_the_module_is_cpp23_and_ns3_keeps_its_precompiled_headers():
 
     for source in ("scratch-simulator.cc", "first-mqtt.cc", "library-component.cc"):
         assert re.search(r"-std=\w+\+\+23", find_command(source)), source
-    for source in ("scratch-simulator.cc", "bench-scheduler.cc"):  # only the first links the module
-        has_tree_standard = re.search(r"-std=\S+", find_command(source))[0] in find_command("empty-main.cc")
-        assert ("stdlib_pch" in find_command(source)) == has_tree_standard
+    linking, other = find_command("scratch-simulator.cc"), find_command("bench-scheduler.cc")
+    is_precompiling = any("stdlib_pch" in command for command in commands)  # newer trees do so only on request
+    assert ("stdlib_pch" in other) == is_precompiling
+    assert ("stdlib_pch" in linking) == (is_precompiling and "++23" in other)
 
 
 @pytest.mark.parametrize("header", ["iot-ledger-module.h", "mqtt-client.h"])
