@@ -119,7 +119,7 @@ def test_the_picture_of_the_architecture_is_that_of_the_includes():
 
 def test_classes_and_files_that_the_architecture_names_are_there():
     page = (ROOT / "doc" / "architecture.rst").read_text(encoding="utf-8")
-    code = {path.name: path.read_text(encoding="utf-8") for top in ("model", "helper", "compatibility", "bindings", "test", "analysis")
+    code = {path.name: path.read_text(encoding="utf-8") for top in ("model", "helper", "bindings", "test", "analysis")
             for path in (ROOT / top).rglob("*.*") if path.suffix in (".h", ".cc", ".py")}
     names = re.findall(r"``([A-Z][a-z]+[A-Z]\w+)[:`]", page)
     files = re.findall(r"``(?:[\w/]+/)?([\w-]+\.(?:h|cc|py))``", page)
@@ -143,7 +143,7 @@ def test_files_that_the_readme_names_are_there(page):
 
 @pytest.mark.long
 def test_doxygen_has_a_page_of_the_module_that_leads_to_its_classes(tmp_path):
-    settings = {"INPUT": "doc/doxygen/iot-ledger.h model helper compatibility", "RECURSIVE": "YES", "FILE_PATTERNS": "*.h",
+    settings = {"INPUT": "doc/doxygen/iot-ledger.h model helper", "RECURSIVE": "YES", "FILE_PATTERNS": "*.h",
                 "GENERATE_HTML": "NO", "GENERATE_LATEX": "NO", "GENERATE_XML": "YES",
                 "XML_PROGRAMLISTING": "NO", "OUTPUT_DIRECTORY": tmp_path, "QUIET": "YES"}
     said = subprocess.run(["doxygen", "-"], cwd=ROOT, capture_output=True, text=True, check=True,

@@ -40,7 +40,7 @@ SCRIPT_COMMANDS = {
         "[SUITE | all | group N] [--seconds N] [--ns3 DIR [--syntax-only]] [SCENARIO.yaml]...",
         "Run the suites unit, integration and python, or one SUITE: one of these, long, newest, "
         "serve, lint, libcxx, contrib, docs, sanitize, fuzz, random, mosquitto, conda or fresh. "
-        "'group N' runs one of CI's three groups of slow suites. fuzz, random and mosquitto take "
+        "'group N' runs one of CI's groups of slow suites. fuzz, random and mosquitto take "
         "--seconds, contrib takes an ns-3 source tree, and random takes scenarios to check. "
         "With --syntax-only, contrib only checks that the sources compile in that tree. "
         "mosquitto compares the simulator with a real broker, and also takes --cases N, --seed S, "
