@@ -48,7 +48,7 @@ def test_a_ledger_is_built_and_loaded_when_a_scenario_has_one(tmp_path):
                 + LEDGER + "assert is_loaded()\n"
                 "manifest.program_digest.cache_clear()\n"
                 "assert manifest.run_digest('keyVerification: {}', 1, components=['mqtt']) == others  # still good\n"
-                "assert manifest.program_digest(True) != manifest.program_digest(False)",
+                "assert manifest.program_digest(frozenset({'ledger'})) != manifest.program_digest()",
                 LIBRARIES / "libiot-ledger-ledger.so", tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
 

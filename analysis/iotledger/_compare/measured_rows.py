@@ -201,10 +201,10 @@ def of_blocks(log: PeerLog, blocks: pd.DataFrame) -> Match:
             f"{list_some(channels[0])} (measured) are compared with all blocks of "
             f"{list_some(channels[1])}."
         )
-    if "validation_s" not in blocks or blocks["validation_s"].isna().all():
+    if blocks["validation_s"].isna().all():
         notes.append(
-            "This result is from an earlier release, whose blocks.csv has no validation and "
-            "commit times. Run the scenario again to compare them."
+            "This result's blocks.csv has no validation and commit times. Run the scenario again "
+            "to compare them."
         )
     rows = [
         row

@@ -45,7 +45,7 @@ def find_long_run_rate(tables: Tables, flow: Flow, point: int) -> float:
     if flows.round_of(tables, flow, point):
         return max(flows.offered_rates(tables, flow, point).values(), default=math.inf)
     senders = flows.senders(tables, flow, point)
-    # An earlier release has only the interval, which gives an upper bound.
+    # Where the rate is unknown, the interval gives an upper bound.
     rates = senders["count"] * senders["arrival_rate"].fillna(1 / senders["interval_s"])
     if len(rates) and rates.notna().all():
         return float(rates.sum())

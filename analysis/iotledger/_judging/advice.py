@@ -5,14 +5,13 @@
 
 from __future__ import annotations
 
-import json
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
-from .._base import files, machine
+from .._store import advice_file
 
-FILE = "advice.json"
+FILE = advice_file.NAME
 
 
 @dataclass(frozen=True)
@@ -51,7 +50,7 @@ class Measurement:
         value = None if fields["value"] is None else float(fields["value"])
         loss, growth = float(fields["loss"]), float(fields["growth"])
         is_overloaded, is_saturated = bool(fields["overloaded"]), bool(fields["saturated"])
-        is_doubtful = bool(fields.get("doubtful"))
+        is_doubtful = bool(fields["doubtful"])
         return cls(value, fields["passed"], is_overloaded, loss, growth, is_saturated, is_doubtful)
 
 
@@ -105,8 +104,8 @@ class Experiment:
             str(fields["queue"] or ""),
             str(fields["node"] or ""),
             str(fields["error"] or ""),
-            bool(fields.get("improves")),
-            str(fields.get("warning") or ""),
+            bool(fields["improves"]),
+            str(fields["warning"] or ""),
         )
 
 
@@ -155,16 +154,15 @@ class Advice:
 
 def store(advice: Advice, folder: Path) -> None:
     """Write the advice into the folder of its result."""
-    files.write_bytes(folder / FILE, f"{json.dumps(advice.to_dict(), indent=2)}\n".encode())
+    advice_file.write(folder, advice.to_dict())
 
 
 def load(folder: Path) -> Advice | None:
-    """Return the advice that a result has stored; None if it has none that can be read.
-
-    Releases up to 1.2.0 also stored a failure of the machine, which is no outcome of a run.
-    """
+    """Return the advice that a result has stored; None if it has none that can be read."""
     try:
-        fields = json.loads((folder / FILE).read_bytes())
+        fields = advice_file.read(folder)
+        if fields is None:
+            return None
         advice = Advice(
             int(fields["point"]),
             tuple(map(int, fields["runs"])),
@@ -173,10 +171,8 @@ def load(folder: Path) -> Advice | None:
             bool(fields["is_share"]),
             Measurement.from_dict(fields["baseline"]),
             tuple(map(Experiment.from_dict, fields["experiments"])),
-            tuple(map(str, fields.get("swept", ()))),
+            tuple(map(str, fields["swept"])),
         )
     except (OSError, ValueError, LookupError, TypeError, AttributeError, RecursionError):
-        return None
-    if any(machine.has_caused(experiment.error) for experiment in advice.experiments):
         return None
     return advice if advice.experiments else None

@@ -46,7 +46,13 @@ def publish(result: CppResult, answer: Callable[..., None] | None = None) -> Tab
         draft = Path(name)
         runs = result.link(draft)
         tables = merge.publish_runs(
-            draft, runs, result.repetitions, result.scenario_yaml, result.unfinished, answer
+            draft,
+            runs,
+            result.repetitions,
+            result.scenario_yaml,
+            result.unfinished,
+            answer,
+            scenario=result.read_scenario()["scenario"],
         )
         facts = manifest.load(draft)
         names += tuple(fnmatch.filter(facts["files"], chart_files.PATTERN))
@@ -56,7 +62,7 @@ def publish(result: CppResult, answer: Callable[..., None] | None = None) -> Tab
             (target / name).unlink()
         for name in made:
             os.replace(draft / name, target / name)
-        run_facts = [manifest.load(folder) for _, folder in runs]
+        run_facts = [manifest.read_stored(folder) for _, folder in runs]
         manifest.write(target, run_facts[0] if result.is_single else facts, made, made)
     trace_files.remove(result.folder, set(map(manifest.identify, run_facts)), keep_unmarked=True)
     tables.folder = target

@@ -11,13 +11,12 @@ from __future__ import annotations
 import contextlib
 import csv
 import io
-import tempfile
 import threading
 import warnings
 from concurrent.futures import Future
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
+from typing import IO, TYPE_CHECKING, Any, Callable, Mapping, Sequence
 
 from .._base import described, files
 from .._base.heading import read_heading
@@ -28,14 +27,15 @@ from .._judging.findings import FILE as FINDINGS
 from .._store import chart_files, cpp_results, folders, growth, manifest, trace_files
 from .._store.inputs import STAGES, UP, Inputs
 from .._store.manifest import ResultError
+from .._store.table_files import TableFiles, read_header
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
 TABLES = tuple(f"{name}.csv" for name in described.TABLES)
-# Runs that are kept from an earlier release may lack any other, though their scenario is the same.
-FIRST_TABLES = ("operations.csv", "telemetry.csv", "requests.csv", "streams.csv", "transactions.csv", "blocks.csv",
-                "resources.csv", "events.csv", "caliper.csv", "messages.csv")
+# These are merged only if all runs have them.
+OF_ALL_RUNS = ("operations", "telemetry", "requests", "streams", "transactions", "blocks", "resources", "events",
+               "caliper", "messages")
 BLOCK = 1 << 18  # bytes that are copied at a time
 MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single run
 POINT = "point"  # the first column of a merged table
@@ -77,10 +77,12 @@ def runs_of(out: Path, points: Sequence[Point], repetitions: int) -> list[tuple[
 
 
 def publish_runs(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
-                 answer: Callable[..., None] | None = None, are_checked: bool = False) -> Tables:
-    """Does so for some runs, which it does not change.
+                 answer: Callable[..., None] | None = None, are_checked: bool = False,
+                 scenario: Mapping[str, Any] | None = None) -> Tables:
+    """Does so for some runs, which it does not change. The merged files have today's format, whatever the runs have.
 
     @param state of the sweep, for the report, if it has not ended @param are_checked as `_checked` has it
+    @param scenario as `manifest.of_sweep` has it
     """
     from .._wording import report
 
@@ -100,7 +102,7 @@ def publish_runs(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int
             if (out / name).is_file():
                 parquet.convert(out / name, texts)
     made = [name for name in ("scenario.yaml", *TABLES, *derived) if (out / name).is_file()]
-    facts = manifest.of_sweep(scenario_yaml, points, repetitions, manifests)
+    facts = manifest.of_sweep(scenario_yaml, points, repetitions, manifests, scenario)
     manifest.write(out, {**facts, UNFINISHED: state} if state else facts, made, secured.result())
     return tables
 
@@ -156,7 +158,8 @@ def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
         points = points_of(facts, text)
     except (KeyError, TypeError):
         raise ResultError(f"{out / manifest.NAME}: expected the manifest of a sweep") from None
-    return publish_runs(out, runs_of(out, points, repetitions), repetitions, text, answer=answer)
+    return publish_runs(out, runs_of(out, points, repetitions), repetitions, text, answer=answer,
+                        scenario=facts["scenario"])
 
 
 def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables:
@@ -185,7 +188,7 @@ def _locate_points(out: Path, points: Sequence[Point], scenario_yaml: str) -> di
     """Return the folders of a stored sweep's points by number. An interrupted extension may have renamed them."""
     inputs = Inputs(scenario_yaml, [point.yaml for point in points])
     names = growth.match(out, [replace(point, yaml=inputs.stored(point.yaml, UP)) for point in points])
-    # Another release may have stored a point in other words. It keeps its number; a swept file changes its label.
+    # A point may be stored in other words. It keeps its number; a swept file changes its label.
     others = {path.name: path.name for path in out.glob(folders.POINTS)
               if path.name not in names and any(path.glob("run*"))}
     numbers = {new.partition("-")[0]: out / old for old, new in (others | names).items()}
@@ -212,7 +215,7 @@ def open_cpp_result(result: cpp_results.CppResult, top: Path) -> Path:
     write_text(top / "scenario.yaml", result.scenario_yaml)
     points = list({point.number: point for point, _ in runs}.values())
     facts = manifest.of_sweep(result.scenario_yaml, points, result.repetitions,
-                              [manifest.load(folder) for _, folder in runs])
+                              [manifest.load(folder) for _, folder in runs], result.read_scenario()["scenario"])
     sizes = {name: {"bytes": (top / name).stat().st_size} for name in TABLES if (top / name).is_file()}
     manifest.write(top, {**facts, UNFINISHED: result.unfinished} if result.unfinished else facts, sizes, sizes)
     return top
@@ -227,55 +230,56 @@ def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
             for entry in facts["points"]]
 
 
-def _lacks_balance(folder: Path) -> bool:
+def _lacks_balance(run: TableFiles) -> bool:
     """Whether a run has no message balance, although it may have had a broker."""
-    if (folder / "balance.csv").is_file():
+    if "balance" in run:
         return False
-    if not (folder / "nodes.csv").is_file():
+    if "nodes" not in run:
         return True
-    with open(folder / "nodes.csv", encoding="utf-8", newline="") as file:
-        return any(row["role"] == "broker" for row in csv.DictReader(file))
+    with run.open("nodes", ["role"]) as file:
+        return any(row["role"] == "broker" for row in csv.DictReader(map(bytes.decode, file)))
 
 
 def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
-    """Joins each kind of table that any run has (of FIRST_TABLES: all), with the point and its values in front."""
+    """Joins each kind of table that any run has (of OF_ALL_RUNS: all), with the point and its values in front."""
     swept = cells(list({point.number: point for point, _ in runs}.values()))
-    for name in TABLES:
-        parts = [(point, folder / name) for point, folder in runs if (folder / name).is_file()]
-        if len(parts) < (len(runs) if name in FIRST_TABLES else 1):
+    opened = [(point, TableFiles(folder)) for point, folder in runs]
+    for name in described.TABLES:
+        parts = [(point, run) for point, run in opened if name in run]
+        if len(parts) < (len(runs) if name in OF_ALL_RUNS else 1):
             continue
-        if name == "balance.csv" and (lacking := sum(_lacks_balance(folder) for _, folder in runs)):
+        if name == "balance" and (lacking := sum(_lacks_balance(run) for _, run in opened)):
             warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message "
-                          "balance, as happens with runs kept from an earlier release; the balance and the deliveries "
-                          "cover only the other runs", stacklevel=2)
-        with files.replacing(out / name) as draft:
-            if not (_is_merged(parts) and manifest.link(parts[0][1], draft)):
+                          "balance; the balance and the deliveries cover only the other runs", stacklevel=2)
+        with files.replacing(out / f"{name}.csv") as draft:
+            if not (_is_merged(parts, name) and manifest.link(parts[0][1].path(name), draft)):
                 with open(draft, "wb") as target:
-                    _join(target, parts, swept)
+                    _join(target, name, parts, swept)
 
 
-def _is_merged(parts: Sequence[tuple[Point, Path]]) -> bool:
-    """Whether these are just one table, which `publish` has replaced by what merging would give."""
-    point, path = parts[0]
-    return len(parts) == 1 and point.number == 1 and not point.values and _header(path)[:1] == [POINT]
+def _is_merged(parts: Sequence[tuple[Point, TableFiles]], name: str) -> bool:
+    """Whether these have just one table, which `publish` has replaced by what merging would give."""
+    point, run = parts[0]
+    if len(parts) > 1 or point.number != 1 or point.values or run.is_migrated:
+        return False
+    return run.list_columns(name)[:1] == [POINT]
 
 
-def _join(target: BinaryIO, parts: Sequence[tuple[Point, Path]],
+def _join(target: IO[bytes], name: str, parts: Sequence[tuple[Point, TableFiles]],
           swept: Mapping[int, Mapping[str, str]]) -> None:
     """Copies rows as text: a large sweep has millions. @param swept cells of each point, by column"""
-    headers = [_header(path) for _, path in parts]
-    owns = [header[header[:1] == [POINT]:] for header in headers]
-    columns = list(dict.fromkeys(name for own in sorted(owns, key=len, reverse=True) for name in own))
+    headers = [run.list_columns(name) for _, run in parts]
+    owns = [header[header[:1] == [POINT]:] for header in headers]  # programs may record other columns in each run
+    columns = list(dict.fromkeys(column for own in sorted(owns, key=len, reverse=True) for column in own))
     target.write(_cells([POINT, *swept[parts[0][0].number], *columns]) + b"\n")
-    for (point, path), header, own in zip(parts, headers, owns):
-        layout = [POINT] * (header != own) + columns
-        with open(path, "rb") if header == layout else _with_columns(path, layout) as source:
-            source.readline()
+    for (point, run), header, own in zip(parts, headers, owns):
+        with run.open_as(name, [POINT] * (header != own) + columns) as source:
+            read_header(source)
             _copy_rows(source, target, b"1," * (header != own),
                        _cells([str(point.number), *swept[point.number].values()]) + b",")
 
 
-def _copy_rows(source: BinaryIO, target: BinaryIO, old: bytes, new: bytes) -> None:
+def _copy_rows(source: IO[bytes], target: IO[bytes], old: bytes, new: bytes) -> None:
     """@param old, new the cells in front of each row, before and after"""
     open_quote = False  # a quoted cell may hold line ends (RFC 4180)
     while block := source.read(BLOCK) + source.readline():
@@ -285,25 +289,6 @@ def _copy_rows(source: BinaryIO, target: BinaryIO, old: bytes, new: bytes) -> No
         for line in block.splitlines(keepends=True):
             target.write(line if open_quote else new + line[len(old):])
             open_quote ^= bool(line.count(b'"') % 2)
-
-
-def _header(path: Path) -> list[str]:
-    with open(path, encoding="utf-8", newline="") as file:
-        return next(csv.reader(file), [])
-
-
-def _with_columns(path: Path, columns: Sequence[str]) -> BinaryIO:
-    """A table with these columns, empty where it has them not: another release may have written it."""
-    csv.field_size_limit(2**31 - 1)  # a line that a device logged may be long
-    target = tempfile.TemporaryFile()
-    text = io.TextIOWrapper(target, encoding="utf-8", newline="", write_through=True)
-    with open(path, encoding="utf-8", newline="") as file:
-        writer = csv.DictWriter(text, columns, lineterminator="\n")
-        writer.writeheader()
-        writer.writerows(csv.DictReader(file))
-    text.detach()
-    target.seek(0)
-    return target
 
 
 def _cells(cells: Sequence[str]) -> bytes:

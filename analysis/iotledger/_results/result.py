@@ -25,22 +25,19 @@ if TYPE_CHECKING:
 
     from .._core import Diagnostic
     from .._figures.marks import Marks
+    from .._store.table_files import TableFiles
     from .._subjects.tables import Tables
     from .._wording.answer import Answer
     from .._evaluation.evaluator import Evaluator
 
 
-def _described(name: str, is_of_scenario: bool = False,
-               is_contents: bool = False) -> cached_property[pandas.DataFrame]:
+def _described(name: str, is_contents: bool = False) -> cached_property[pandas.DataFrame]:
     """The property for a table, whose help is what the table's section says of it.
 
-    @param is_of_scenario whether it follows from the scenario alone, so that earlier releases' results get it, too
     @param is_contents whether it is a table of `results.ledgerContents`
     """
     def read(self: Result) -> pandas.DataFrame:
-        if is_contents:
-            return self._contents(name)
-        return self._description(name) if is_of_scenario else self._table(name)
+        return self._contents(name) if is_contents else self._table(name)
 
     columns = (f"{column}{unit and f' [{unit}]'}: {meaning}"
                for column, (_, unit, meaning) in TABLES[name]["columns"].items())
@@ -61,19 +58,19 @@ class Result:
     the scenario does not write raises FileNotFoundError.
     """
 
-    nodes = _described("nodes", is_of_scenario=True)
-    network = _described("network", is_of_scenario=True)
-    parameters = _described("parameters", is_of_scenario=True)
-    profiles = _described("profiles", is_of_scenario=True)
-    properties = _described("properties", is_of_scenario=True)
-    work = _described("work", is_of_scenario=True)
+    nodes = _described("nodes")
+    network = _described("network")
+    parameters = _described("parameters")
+    profiles = _described("profiles")
+    properties = _described("properties")
+    work = _described("work")
     charges = _described("charges")
     operations = _described("operations")
     authentications = _described("authentications")
     authentication_bytes = _described("authentication_bytes")
     authentication_energy = _described("authentication_energy")
-    scheme_steps = _described("scheme_steps", is_of_scenario=True)
-    scheme_operations = _described("scheme_operations", is_of_scenario=True)
+    scheme_steps = _described("scheme_steps")
+    scheme_operations = _described("scheme_operations")
     telemetry = _described("telemetry")
     anchors = _described("anchors")
     balance = _described("balance")
@@ -312,26 +309,16 @@ class Result:
     def diagnostics(self) -> list[Diagnostic]:
         """The warnings of the scenario and of its runs, with fields such as `code`, `key` and `hint`."""
         from .._core import Diagnostic
-        from .._store import old_results
 
-        return [Diagnostic.from_dict(warning) for warning in old_results.stored_diagnostics(self.manifest)]
+        return [Diagnostic.from_dict(warning) for warning in self.manifest.get("diagnostics", ())]
 
-    def _description(self, name: str) -> pandas.DataFrame:
-        """Reads a table of the description. Points whose runs are of an earlier release get its rows, too."""
-        import pandas
+    @cached_property
+    def _table_files(self) -> TableFiles:
+        from .._store.table_files import TableFiles
+        from . import merge
 
-        from .._store import description
-
-        is_stored = not {f"{name}.csv", f"{name}.parquet"}.isdisjoint(self.manifest["files"])
-        parts = [self._table(name)] if is_stored else []
-        tables = self._unchecked_tables()
-        if supplied := tables.supply(name):
-            rows = description.merge_points(supplied, tables.points)
-            runs = sorted({run["run"] for run in self.manifest.get("runs", [self.manifest])})
-            parts += [rows.assign(run=run) for run in runs]
-            rows = pandas.concat(parts).sort_values(["point", "run"], kind="stable", ignore_index=True)
-            return rows if "points" in self.manifest else rows.drop(columns="point")
-        return parts[0] if parts else self._table(name)
+        is_merged = "points" in self.manifest and manifest.STORED_FORMAT in self.manifest
+        return TableFiles(self._files, merge.points_of(self.manifest, self._read_scenario()) if is_merged else ())
 
     def _contents(self, name: str) -> pandas.DataFrame:
         """Reads a table of `results.ledgerContents`. @throws FileNotFoundError unless every run has written it"""
@@ -350,18 +337,23 @@ class Result:
         """
         from .._store import columns, parquet, records
 
+        files = self._table_files
         path = self._files / f"{name}.csv"
         if f"{name}.parquet" in self.manifest["files"]:
             path = path.with_suffix(".parquet")
-        written = self.manifest["files"].get(path.name)
-        if written is None:
+        if written := self.manifest["files"].get(path.name):
+            manifest.check_file(path, written)
+        elif path.exists() or name not in files:  # a migration may supply a table
             hint = "; to measure it, ask for the capacity in the key answer" if name == capacity_table.TABLE else ""
             raise FileNotFoundError(f"{self.folder}: this result has no {path.name}{hint}")
-        manifest.check_file(path, written)
         texts = columns.texts_of(point["values"] for point in self.manifest.get("points", ()))
         recorded = parquet.recorded_types(path) if name == records.TABLE else {}
         texts = tuple(records.texts_with(recorded, columns.texts_in(name, texts)))
-        rows = parquet.read(path, texts) if path.suffix == ".parquet" else columns.read(path, texts)
+        if path.suffix == ".parquet" and not files.is_migrated:
+            rows = parquet.read(path, texts)
+        else:
+            with files.open(name) as file:
+                rows = columns.read(file, texts)
         for column, is_text in recorded.items():
             if not is_text and rows[column].dtype.kind == "O":  # it has nan, or more digits than an integer holds
                 rows[column] = rows[column].astype(float)
@@ -375,6 +367,7 @@ class Result:
             return {"folder": self.folder, "temporary_folder": None, "_links": True}
         state = dict(vars(self))
         state.pop("_evaluated", None)
+        state.pop("_table_files", None)
         state.pop("disks", None)  # they may hold anything
         if self.temporary_folder:
             for paths in ("pcap", "block_files"):

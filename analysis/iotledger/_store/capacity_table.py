@@ -97,14 +97,11 @@ def _store(run: Path, content: bytes) -> None:
     with interrupts.held_back():
         _remove(run)  # the manifest must describe the run's files at every moment
         files.write_bytes(path, content)
-        facts = manifest.load(run)
-        manifest.write(run, facts, [*facts["files"], FILE], facts["files"])
+        manifest.set_files(run, [*manifest.load(run)["files"], FILE])
 
 
 def _remove(run: Path) -> None:
     if not (run / FILE).exists():
         return
-    facts = manifest.load(run)
-    others = [name for name in facts["files"] if name != FILE]
-    manifest.write(run, facts, others, facts["files"])
+    manifest.set_files(run, [name for name in manifest.load(run)["files"] if name != FILE])
     (run / FILE).unlink()

@@ -28,17 +28,15 @@ from .._base.points import Point, yaml_value
 from .._base.text import noun
 from . import manifest
 from .manifest import ResultError
+from .migrations import unrecorded
 
 SWEEP_RECORD = "iot-ledger-sweep.json"
 RUN_RECORD = "iot-ledger-run.json"
-FORMAT = 1  # of a record
 SWEEP_FIELDS = {"sweep", "scenario", "firstRun", "repetitions", "points"}
 RUN_FIELDS = {"sweep", "scenario", "run", "profileDigests", "files"}
 PROGRAM = "C++"  # the version of the program, in the manifests that are made from records
 POINTS = "[0-9][0-9][0-9][0-9]*"  # folders of a sweep's points
 RUN_FOLDER = re.compile("run([0-9]+)")
-FIRST_TABLE = "events.csv"  # every run of every release has it
-RECORDED_TABLE = "nodes.csv"  # every run of a release that writes records has it
 LOGS = "logs"  # of real chaincodes; the report reads them
 
 
@@ -55,12 +53,11 @@ class Run:
         return int(self.record["run"])
 
     def to_manifest(self) -> dict[str, Any]:
-        """Return the manifest that stands for its record. It has no facts of the machine."""
+        """Return the manifest that stands for its record, in the format of that."""
         scenario = yaml_value(self.record["scenario"])
         identity = json.dumps([self.record["scenario"], self.number])
         return {
             **{name: value for name, value in self.record.items() if name != "sweep"},
-            "format": manifest.FORMAT,
             "digest": hashlib.sha256(identity.encode()).hexdigest(),
             "scenario": scenario,
             "seed": Heading.of(scenario).seed,
@@ -83,6 +80,13 @@ class CppResult:
     def is_single(self) -> bool:
         """Whether the folder is that of the run itself."""
         return [run.folder for _, run in self.runs] == [self.folder]
+
+    def read_scenario(self) -> dict[str, Any]:
+        """Return the fields `scenario` and `written` of a manifest, in today's format."""
+        _, first = self.runs[0]
+        stored = {**first.to_manifest(), "scenario": yaml_value(self.scenario_yaml)}
+        facts = manifest.migrate(stored, first.folder)
+        return {"scenario": facts["scenario"], "written": facts.get("written")}
 
     def link(self, top: Path) -> list[tuple[Point, Path]]:
         """Make a folder below `top` for each run, with a manifest and links to its files.
@@ -128,11 +132,7 @@ def facts_of(folder: Path) -> dict[str, Any] | None:
     if not result:
         return None
     _, first = result.runs[0]
-    return {
-        "scenario": yaml_value(result.scenario_yaml),
-        "written": first.record.get("written"),
-        "run": first.number if result.is_single else None,
-    }
+    return {**result.read_scenario(), "run": first.number if result.is_single else None}
 
 
 def forget(folder: Path) -> None:
@@ -148,15 +148,20 @@ def _read_record(path: Path, fields: set[str]) -> dict[str, Any]:
         raise ResultError(f"{path}: {error.strerror}") from None
     except (ValueError, RecursionError):
         record = None
-    if not isinstance(record, dict) or record.get("format") != FORMAT or fields - record.keys():
+    manifest.refuse_newer(path, record)
+    if not isinstance(record, dict) or not _has_format(record) or fields - record.keys():
         raise ResultError(
-            f"{path}: expected a record as this version of iot-ledger writes it; running the "
-            "scenario again recreates the results"
+            f"{path}: expected a record as iot-ledger writes it; running the scenario again "
+            "recreates the results"
         )
-    if "files" in fields:  # a later release may have further tables
+    if "files" in fields:  # only tables are linked
         files = record["files"]
         record["files"] = {name: files[name] for name in _table_names() if name in files}
     return record
+
+
+def _has_format(record: Mapping[str, Any]) -> bool:
+    return type(record.get("format")) is int and record["format"] > 0
 
 
 def _table_names() -> list[str]:
@@ -178,7 +183,7 @@ def _recorded_runs(point: Path) -> list[Run]:
 def _program_of(folder: Path) -> str | None:
     """The version of the program in a folder's manifest; None without a manifest."""
     try:
-        return str(manifest.load(folder).get("versions", {}).get("program"))
+        return str(manifest.read_stored(folder).get("versions", {}).get("program"))
     except ResultError:
         return None
 
@@ -253,56 +258,31 @@ def _scenario_in(point: Path) -> str:
     return path.read_text(encoding="utf-8", errors="replace") if path.is_file() else ""
 
 
-def _is_unrecorded_run(folder: Path) -> bool:
-    if not (folder / FIRST_TABLE).is_file() or (folder / RECORDED_TABLE).exists():
-        return False
+def _is_of_cpp(folder: Path) -> bool:
     return not (folder / manifest.NAME).exists() or _program_of(folder) == PROGRAM
 
 
-def _unrecorded_runs(point: Path) -> list[Run]:
-    """The runs of a point that iot-ledger-run made before it wrote records."""
-    text = _scenario_in(point)
-    runs = []
-    for folder in filter(_is_unrecorded_run, _run_folders(point) if text else ()):
-        tables = [folder / name for name in _table_names() if (folder / name).is_file()]
-        record = {
-            "scenario": text,
-            "run": int(folder.name.removeprefix("run")),
-            "profileDigests": {},
-            "files": {table.name: {"bytes": table.stat().st_size} for table in tables},
-        }
-        runs.append(Run(folder, record))
-    return runs
-
-
 def _read_unrecorded(folder: Path) -> CppResult | None:
-    """Return a point or a run of an earlier release. Its sweeps do not say what was swept."""
-    if _is_unrecorded_run(folder):
-        for run in _unrecorded_runs(folder.resolve().parent):
-            if run.folder == folder.resolve():
-                return _of_run(Run(folder, run.record))
-    places = [folder, *sorted(folder.glob(POINTS))]
-    points = {place: runs for place in places if (runs := _unrecorded_runs(place))}
-    if not points:
+    """Return a point or a run whose records a migration supplies."""
+    try:
+        runs = [Run(*run) for run in unrecorded.find_runs(folder, _is_of_cpp)]
+    except unrecorded.UnknownSweep as error:
+        raise ResultError(str(error)) from None
+    if not runs:
         return None
-    first = next(iter(points))
-    if len(points) > 1:
-        raise ResultError(
-            f"{folder}: an earlier release of iot-ledger-run wrote these points, and did not "
-            f"record what was swept; open a single point, such as {first}, or run the scenario "
-            "again"
-        )
-    point = Point(1, {}, "0001", _scenario_in(first))
-    return _of_runs(folder, point.yaml, [(point, run) for run in points[first]], 1, set())
+    if runs[0].folder == folder:
+        return _of_run(runs[0])
+    point = Point(1, {}, "0001", runs[0].record["scenario"])
+    return _of_runs(folder, point.yaml, [(point, run) for run in runs], 1, set())
 
 
 def explain_missing(folder: Path) -> str:
     """Return why the files in a folder without a manifest are no result; empty without any."""
     if (folder / "scenario.yaml").is_file() and any(folder.glob(f"{POINTS}/scenario.yaml")):
         return "; its command is still running, or was interrupted: repeat the command to resume"
-    if not (folder / FIRST_TABLE).is_file():
+    if not (folder / "events.csv").is_file():
         return ""
     return (
-        "; if RunScenario wrote these tables, it did not finish, or is of an earlier release that "
-        f"wrote no {RUN_RECORD}: run the program again"
+        "; if RunScenario wrote these tables, it did not finish"
+        f"{unrecorded.MISSING_RECORD}: run the program again"
     )

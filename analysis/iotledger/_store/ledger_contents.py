@@ -16,7 +16,7 @@ from typing import Any, Callable, Mapping
 import numpy as np
 import pandas as pd
 
-from . import columns, old_results
+from . import columns
 
 KEY = "results.ledgerContents"
 LIMIT_KEY = "results.ledgerContentsLimit"
@@ -25,7 +25,7 @@ ESCAPE = re.compile(rb"\\x([0-9a-f]{2})")
 
 def check_complete(folder: Path, name: str, manifest: Mapping[str, Any]) -> None:
     """Raise FileNotFoundError, with the key to set, unless every run has written the table."""
-    for warning in old_results.stored_diagnostics(manifest):
+    for warning in manifest.get("diagnostics", ()):
         if (warning["code"], warning["key"], warning["value"]) == ("large-table", LIMIT_KEY, name):
             where = "in at least one run, " if len(manifest.get("runs", ())) > 1 else ""
             raise FileNotFoundError(

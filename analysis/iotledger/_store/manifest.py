@@ -34,11 +34,8 @@ if TYPE_CHECKING:
     from .._core import Diagnostic
 
 NAME = "manifest.json"
-FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
-# What results had in format 0, whose manifests name neither the format nor the files.
-FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.csv", "resources.csv", "events.csv",
-               "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
-               "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
+FORMAT = 2  # of a manifest and of the files that it lists; `migrations.chain` has a step from each lower one
+STORED_FORMAT = "storedFormat"  # in a manifest that `load` has migrated: the format that its folder has
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
 NOT_SIMULATED = "not-simulated"  # the code of an omission's warning
 SCENARIO_WARNINGS = "scenarioWarnings"  # of a run: how many of its first warnings came from reading the whole sweep
@@ -50,6 +47,10 @@ class ResultError(ValueError):
     """A results folder that cannot be used; one line that names the file."""
 
 
+class NewerFormat(ValueError):
+    """A result of a higher format. It is no ResultError, so that nothing takes it for a broken one and replaces it."""
+
+
 def file_digest(path: str | Path) -> str:
     """Hexadecimal SHA-256 of a file."""
     with open(path, "rb") as file:
@@ -57,11 +58,10 @@ def file_digest(path: str | Path) -> str:
 
 
 @lru_cache(maxsize=None)
-def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[str] = frozenset()) -> str:
+def program_digest(components: frozenset[str] = frozenset()) -> str:
     """SHA-256 over the compiled parts of the program that decide the outcome of a run.
 
-    @param has_ledger, has_cells whether the components `ledger` and `wifi` count, even if `others` lacks them
-    @param others the components that the run may call, as its scenario lists them
+    @param components that the run may call, as its scenario lists them
     """
     try:
         from .. import _core
@@ -71,7 +71,6 @@ def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[
     if not binary:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
-    components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
     for path in (Path(binary).resolve(), *_libraries(components)):
         digest.update(file_digest(path).encode())
     return digest.hexdigest()
@@ -104,7 +103,7 @@ def _libraries(components: frozenset[str]) -> list[Path]:
 def versions(components: Iterable[str] = ()) -> dict[str, str]:
     """Versions of the program with some of its components, and of what it stands on."""
     found = {"iot-ledger": VERSION, "python": platform.python_version(),
-             "program": program_digest(False, False, frozenset(components))}
+             "program": program_digest(frozenset(components))}
     try:
         from .. import _core
     except ImportError:
@@ -122,7 +121,7 @@ def run_digest(scenario_yaml: str, run: int, objects: str = "", is_cut: bool = F
     @param is_cut whether it is simulated in partitions, on however many cores
     @param components of the program that the scenario needs
     """
-    text = json.dumps([scenario_yaml, run, program_digest(False, False, frozenset(components)),
+    text = json.dumps([scenario_yaml, run, program_digest(frozenset(components)),
                        *filter(None, [objects, is_cut])])
     return hashlib.sha256(text.encode()).hexdigest()
 
@@ -219,15 +218,16 @@ def _recording_in(scenario: Mapping[str, Any]) -> str | None:
 
 
 def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
-             runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+             runs: Sequence[Mapping[str, Any]], scenario: Mapping[str, Any] | None = None) -> dict[str, Any]:
     """The merged manifest of a finished sweep, from its runs' manifests in order.
 
+    @param scenario what the text says in today's format, if that is a stored one
     @throws ResultError if they were made with different versions of a module of the user's
     """
     from .._base.heading import Heading
     from .._base.points import yaml_value
 
-    scenario = yaml_value(scenario_yaml) or {}
+    scenario = scenario or yaml_value(scenario_yaml) or {}
     profiles: dict[str, str] = {}
     code: dict[tuple[frozenset[str], str], str] = {}  # by the folders of a run's named modules, and name
     origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
@@ -248,7 +248,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         **({"origins": origins} if origins else {}),
         **_merge_warnings(runs),
         **({"written": runs[0]["written"]} if runs and "written" in runs[0] else {}),
-        # The record of a C++ program's run has no facts of the machine, and that of an earlier release no counts.
+        # The record of a C++ program's run has no facts of the machine.
         **{key: join(run.get(key, 0) for run in runs) for key, join in TOTALS.items()
            if any(key in run for run in runs)},
         "repetitions": repetitions,
@@ -264,6 +264,7 @@ def summarize_run(facts: Mapping[str, Any]) -> dict[str, Any]:
     """What a sweep's manifest keeps of a run's, so that the run's folder may be deleted."""
     names = ("run", "digest", "wallSeconds", "peakRssBytes", "eventsExecuted", "simulatedSeconds")
     summary = {name: facts[name] for name in names if name in facts}
+    summary["format"] = facts.get(STORED_FORMAT, FORMAT)
     if version := facts.get("versions", {}).get("iot-ledger"):
         summary["version"] = version
     if "partitions" in facts:
@@ -272,12 +273,10 @@ def summarize_run(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _merge_warnings(runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
-    """The fields `warnings` and `diagnostics`, with an entry for each line; no diagnostics if a run is older than they.
+    """The fields `warnings` and `diagnostics`, with an entry for each line.
 
     A cost that one run has charged is in use, whatever the other runs say.
     """
-    if any(run.get("warnings") and "diagnostics" not in run for run in runs):
-        return {"warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ())))}
     by_line: dict[str, Any] = {}
     uncharged: Counter[str] = Counter()  # runs, by the key of a cost
     for run in runs:
@@ -299,14 +298,22 @@ def write(folder: str | Path, facts: Mapping[str, Any], names: Iterable[str],
           secured: Mapping[str, Mapping[str, Any]] | None = None) -> None:
     """Writes a manifest, whole or not at all, when the files it lists are on disk.
 
+    @param facts of today's format, unless they name another; a migrated manifest is changed by `set_files`
     @param names of the result's files, relative to the folder
     @param secured what `secure` has already returned for some of them
     """
+    assert STORED_FORMAT not in facts, "its files do not have the format of these facts"
     folder = Path(folder)
     files = {name: (secured or {}).get(name) or secure(folder / name) for name in names}
     for place in {place for name in files for place in PurePath(name).parents}:
         _sync(folder / place)
-    _store(folder, {**facts, "format": FORMAT, "files": files})
+    _store(folder, {"format": FORMAT, **facts, "files": files})
+
+
+def set_files(folder: Path, names: Iterable[str]) -> None:
+    """Has the manifest of a finished result list other files. All else stays as it is stored, also the format."""
+    facts = read_stored(folder)
+    write(folder, facts, names, facts["files"])
 
 
 def _store(folder: Path, facts: Mapping[str, Any]) -> None:
@@ -320,8 +327,8 @@ def _store(folder: Path, facts: Mapping[str, Any]) -> None:
 
 def update_warnings(folder: Path, warnings: Sequence[Diagnostic]) -> None:
     """Gives a finished run the warnings of the sweep that reuses it, in place of those of the sweep that made it."""
-    facts = load(folder)
-    if (count := facts.get(SCENARIO_WARNINGS)) is None:  # an earlier release did not tell them from the run's own
+    facts = read_stored(folder)
+    if (count := facts.get(SCENARIO_WARNINGS)) is None:  # they cannot be told from the run's own
         return
     joined = _join_warnings(warnings, facts["warnings"][count:], facts["diagnostics"][count:])
     if joined["warnings"] != facts["warnings"]:
@@ -342,10 +349,13 @@ def link_files(folder: Path, source: Path, files: Mapping[str, Mapping[str, Any]
     """Replaces files of a result by hard links to those of the same names in another folder, if that is possible.
 
     The result is valid at every moment: while the files are exchanged, its manifest describes both versions.
+    A result of another format than today's keeps its files.
 
     @param files what the other folder's manifest says of them
     """
-    facts = load(folder)
+    facts = read_stored(folder)
+    if facts["format"] != FORMAT:
+        return
     files = {name: new for name, new in files.items() if facts["files"][name] != new}
     parts = {name: folder / f"{name}.part" for name in files}
     try:
@@ -394,7 +404,28 @@ def _sync(folder: Path) -> None:
 
 
 def load(folder: str | Path) -> dict[str, Any]:
-    """The manifest in a folder. @throws ResultError if there is none that this version can read"""
+    """The manifest in a folder, in today's format. @throws ResultError if there is none that this version can read"""
+    return migrate(read_stored(folder), Path(folder))
+
+
+def migrate(facts: dict[str, Any], folder: Path) -> dict[str, Any]:
+    """A manifest in today's format. @param facts as `read_stored` returns them @param folder where they lie"""
+    if facts["format"] == FORMAT:
+        return facts
+    from .migrations import chain
+
+    return {**chain.upgrade(facts, folder).facts, STORED_FORMAT: facts["format"]}
+
+
+def refuse_newer(path: Path, facts: Any) -> None:
+    """@throws NewerFormat if the JSON value in a file has a higher `format` than today's"""
+    if isinstance(facts, dict) and isinstance(number := facts.get("format"), int) and number > FORMAT:
+        raise NewerFormat(f"{path}: format: expected at most {FORMAT}, got {number}; update iot-ledger to open "
+                          "this result")
+
+
+def read_stored(folder: str | Path) -> dict[str, Any]:
+    """The manifest in a folder, in the format that it is stored in. @throws as `load` does"""
     path = Path(folder) / NAME
     again = "running the scenario again recreates the results"
     try:
@@ -405,19 +436,16 @@ def load(folder: str | Path) -> dict[str, Any]:
     except (OSError, ValueError, RecursionError) as error:
         reason = getattr(error, "strerror", None) or "no JSON"
         raise ResultError(f"{path}: expected a manifest, got {reason}; {again}") from None
-    if isinstance(facts, dict) and "format" not in facts and {"digest", "points"} & facts.keys():
-        facts.update(format=0, files=_first_files(Path(folder)))
-    if (not isinstance(facts, dict) or facts.get("format") not in range(FORMAT + 1)
+    if isinstance(facts, dict) and "format" not in facts:
+        from .migrations import entry
+
+        facts = entry.with_format(facts, Path(folder))
+    refuse_newer(path, facts)
+    if (not isinstance(facts, dict) or type(facts.get("format")) is not int or facts["format"] < 0
             or not isinstance(facts.get("files"), dict) or not isinstance(facts.get("scenario"), dict)
             or any(name.startswith("/") or ".." in PurePath(name).parts for name in facts["files"])):
-        raise ResultError(f"{path}: expected a manifest as this version or an earlier one writes it; {again}")
+        raise ResultError(f"{path}: expected a manifest as iot-ledger writes it; {again}")
     return facts
-
-
-def _first_files(folder: Path) -> dict[str, Any]:
-    """The files of a result of format 0, as later manifests list them but for their digests."""
-    return {path.relative_to(folder).as_posix(): {"bytes": path.stat().st_size}
-            for name in FIRST_FILES for path in folder.glob(name)}
 
 
 def check(folder: str | Path, facts: Mapping[str, Any], traces: Traces | None = None,

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What the profiles of a run say about their own accuracy.
 
-A run's manifest keeps these facts, so they outlive the files. Manifests of earlier releases have
-only digests: their facts come from a file that still has the digest.
+A run's manifest keeps these facts, so they outlive the files. The record of a C++ program and the
+manifest of a sweep have only digests: their facts come from a file that still has the digest.
 """
 
 from __future__ import annotations
@@ -21,6 +21,7 @@ from .._base.refusals import Mismatch
 from .._base.scenario_error import ScenarioError
 from . import accuracy, mentions
 from .accuracy import entries, text_of
+from .migrations.profiles import FORMER_NAMES, list_former_contents
 
 if TYPE_CHECKING:
     import yaml
@@ -38,12 +39,7 @@ PREFIXES = {
 BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profile has
 # The path of a copy in a stored scenario, with the start of its digest.
 COPY = re.compile(r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+")
-ALIASES = {("mqtt.profile", "none"): "mosquitto"}  # deprecated values of keys
 BY_KEY_SIZE = ("rsa-", "modexp")  # the start of the operations that have a row for each key size
-# The last operations of a shipped host profile, which no run of an earlier release could use.
-ADDED_ROWS = re.compile(rb"(?m)^  ec-p256-multiply:.*\n(?: .*\n)*")
-# The names of the libraries in a shipped host profile's rows, which change no cost.
-ROW_LIBRARIES = re.compile(rb"(?m)^    +library: .*\n|(?<=\], )library: [^,]*, ")
 
 Facts = Mapping[str, Any]  # see `_parse`
 
@@ -86,7 +82,7 @@ def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile
     """
     named: dict[tuple[str, str], None] = {}
     for mention in mentions.find(scenario_yaml):
-        value = ALIASES.get((mention.key, mention.value), mention.value)
+        value = FORMER_NAMES.get((mention.key, mention.value), mention.value)
         if mention.kind is mentions.Kind.PROFILE and value != "none":
             named[mention.key, value] = None
     if not named:
@@ -183,16 +179,12 @@ def built_in() -> dict[str, Facts]:
 
 
 def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
-    """Whether a run used these costs: the file may since have got `measured`, ADDED_ROWS and
-    ROW_LIBRARIES.
-    """
-    without_libraries = ROW_LIBRARIES.sub(b"", content)
-    texts = [content, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
-    texts += [text.split(b"\nmeasured:")[0] + b"\n" for text in texts]
-    whole, *earlier = (hashlib.sha256(text).hexdigest() for text in texts)
+    """Return whether a run used the costs of a file, which may since have got further lines."""
+    texts = [content, *list_former_contents(content)]
+    whole, *former = (hashlib.sha256(text).hexdigest() for text in texts)
     copy = COPY.fullmatch(value)
     is_copy = bool(copy and whole.startswith(copy[1]))
-    return is_copy or any(digest in digests for digest in (whole, *earlier))
+    return is_copy or any(digest in digests for digest in (whole, *former))
 
 
 def _compose_base(top: Mapping[str, yaml.Node]) -> dict[str, yaml.Node]:

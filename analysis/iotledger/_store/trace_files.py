@@ -4,7 +4,7 @@
 """The files that `trace` writes into a result's folder, which stay as long as their run does.
 
 Each holds a digest of its name and its content. So a file that the user has made, edited or renamed
-is not taken for one of them. After the digest it names its run, unless an earlier release wrote it.
+is not taken for one of them. After the digest it names its run.
 """
 
 from __future__ import annotations

@@ -32,13 +32,8 @@ STAGES = {
     "submission": "ordered_s",
     "block-commit": "committed_s",
 }
-# The stages that only some designs have, each with the column at which it otherwise ends.
-OPTIONAL = {
-    "verification": "sent_s",
-    "encryption": "sent_s",
-    "decryption": "received_s",
-    "gateway": "received_s",
-}
+# The stages that only some designs have.
+OPTIONAL = ("verification", "encryption", "decryption", "gateway")
 # What the list of failures calls each outcome.
 WORDS = {
     "unverified": "key not verified",
@@ -113,11 +108,7 @@ class Anchors(Activity):
         return explain(OF_TRAFFIC, code) or explain(OF_PLATFORM, code)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series[float]]:
-        ends = {
-            STAGES[stage]: rows[STAGES[stage]].fillna(rows[end])  # earlier releases lack them
-            for stage, end in OPTIONAL.items()
-        }
-        stages = steps(rows.assign(**ends), self.begin, STAGES)
+        stages = steps(rows, self.begin, STAGES)
         return {
             name: times for name, times in stages.items() if name not in OPTIONAL or times.any()
         }
@@ -137,6 +128,6 @@ class Anchors(Activity):
 
 @once
 def _roles(tables: Tables, anchors: Anchors) -> tuple[str, ...]:
-    """Return the roles of the sensors. Earlier releases had only publishers, and no such column."""
+    """Return the roles of the sensors."""
     roles = [role for role in tables.rows(anchors)["role"].dropna().unique() if role]
     return tuple(sorted(roles)) or ("publisher",)

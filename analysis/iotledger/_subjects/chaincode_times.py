@@ -17,7 +17,7 @@ from typing import Any, Iterator
 
 from .._base.text import human, print_table, shortened
 from .._figures.report_page import Section, Table
-from .._store import old_results
+from .._store import manifest
 
 FILE = "logs/functions.json"  # of a run
 TITLE = "Chaincode: CPU time per call"
@@ -84,9 +84,9 @@ def print_times(folder: Path) -> None:
 
 def _warnings(folder: Path) -> list[str]:
     found: list[str] = []
-    for path in (folder / "manifest.json", *sorted(folder.glob("[0-9]*/run*/manifest.json"))):
-        with contextlib.suppress(OSError, ValueError):
-            warnings = old_results.stored_diagnostics(json.loads(path.read_bytes()))
+    for place in (folder, *sorted(folder.glob("[0-9]*/run*"))):
+        with contextlib.suppress(manifest.ResultError):
+            warnings = manifest.load(place).get("diagnostics", ())
             found += [warning["reason"] for warning in warnings if warning["code"] == "chaincode"]
     return list(dict.fromkeys(found))
 

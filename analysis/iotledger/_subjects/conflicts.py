@@ -83,8 +83,6 @@ def _by_key(tables: Tables, most: int) -> Iterator[tuple[int, str, str, pd.DataF
     The keys with most conflicts come first, then all others together.
     """
     rows = tables.conflicts
-    # Old results lack this column.
-    rows = rows.assign(collection=rows["collection"].fillna("") if "collection" in rows else "")
     has_channels = rows["channel"].nunique() > 1
     for (point, label), of_round in rows.groupby(["point", "round"], sort=False):
         reads = of_round.groupby(READ).ngroup()

@@ -51,7 +51,7 @@ def _sum_all_rows(tables: Tables, role: str) -> pd.DataFrame:
     """Return a role's joules by point and run, from all rows of a sampled resources.csv."""
     sums = []
     for rows in tables.pieces("resources", ["role"], [*COLUMNS, "measured_s"]):
-        of_role = rows[(rows["role"] == role) & (rows.get("measured_s") != 0)]
+        of_role = rows[(rows["role"] == role) & (rows["measured_s"] != 0)]
         sums.append(of_role.groupby(RUN)[COLUMNS].sum(min_count=1))
     return pd.concat(sums).groupby(RUN).sum(min_count=1)
 

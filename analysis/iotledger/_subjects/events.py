@@ -13,7 +13,6 @@ from .._base.described import ATTACKS, FAULTS
 from .._base.quantities import Quantity
 from .._base.text import clipped, noun
 from .._figures.report_page import MAX_ROWS, Section, Table
-from .._store import old_results
 from .._store.measures import ATTACKED
 from . import reconnects, restrictions
 from .subject import Subject, once
@@ -39,18 +38,12 @@ class Faults(Subject):
 
     name = "faults"
 
-    def read(self, tables: Tables) -> pd.DataFrame:
-        pieces = tables.pieces("nodes", ()) if "nodes" in tables else ()
-        described = {run for rows in pieces for run in zip(rows["point"], rows["run"])}
-        return old_results.with_faults(super().read(tables), tables.all_events, tables.scenario, described)
-
 
 def _with_codes(events: pd.DataFrame, causes: pd.DataFrame) -> pd.DataFrame:
     key = ["point", "run", "event", "cause"]
     coded = dict(zip(causes[key].itertuples(index=False, name=None), zip(causes["cause_code"], causes["message"])))
     with_cause = events.loc[events["cause"] != "", key]
-    found = pd.DataFrame([coded.get(row) or old_results.read_cause(*row[2:])
-                          for row in with_cause.itertuples(index=False, name=None)],
+    found = pd.DataFrame([coded.get(row, ("", "")) for row in with_cause.itertuples(index=False, name=None)],
                          with_cause.index, ["cause_code", "message"], dtype=object)
     return events.assign(**found.reindex(events.index, fill_value=""))
 
@@ -62,7 +55,7 @@ class Events(Subject):
 
     def read(self, tables: Tables) -> pd.DataFrame:
         """Adds `time` [s], which counts from when the load began, and `cause_code` and `message` of causes.csv."""
-        rows = old_results.with_fields(tables.all_events[tables.all_events["event"] != LOAD_BEGAN])
+        rows = tables.all_events[tables.all_events["event"] != LOAD_BEGAN].astype({"count": float, "seconds": float})
         return _with_codes(rows, tables.causes).assign(time=tables.of_load(rows, "time_s"))
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:

@@ -127,7 +127,7 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
         for flow, bad in told.flows(ends[told.has_failed(ends)]):
             if not told.is_listed(tables, flow):
                 continue
-            # The balance lacks the messages of an earlier release, and those of a real broker.
+            # A run may have no balance, as with a real broker.
             bad = bad.loc[[(*run, told.balance_group(flow)) not in balanced for run in zip(bad["point"], bad["run"])]]
             for point, rows in bad.groupby("point"):
                 causes = pd.Series(_causes(tables, int(point), told, flow, rows), rows.index, dtype=object)

@@ -14,7 +14,6 @@ from .._base.text import human, percent, setting
 from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
-from .._store import old_results
 from . import events, ordering, steady
 from .periods import RUN
 from .subject import Subject, Tables, once
@@ -209,7 +208,6 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
 
 def with_increments(rows: pd.DataFrame) -> pd.DataFrame:
     """Return samples with `added` [s], whose sum over a period is its busiest node's busy time."""
-    rows = old_results.with_top_nodes(rows)
     earlier = rows.groupby([*RUN, "kind", "role", "since_s"])["top_busy_s"].shift(fill_value=0.0)
     return rows.assign(added=rows["top_busy_s"] - earlier)
 

@@ -92,8 +92,7 @@ class Operations(Activity):
         return OPERATION_LABELS.get(flow, flow)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
-        stages = {part: rows[f"{part}_s"] for part in PARTS}
-        return stages | {"queue": stages["queue"].fillna(0.0)}  # earlier releases had no such column
+        return {part: rows[f"{part}_s"] for part in PARTS}
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """Latency, its parts, size and success of each kind of operation; of an attack whether it was refused."""

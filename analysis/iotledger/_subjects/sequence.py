@@ -24,7 +24,8 @@ from markupsafe import Markup
 
 from .._base.text import human
 from .._figures.report_page import Section
-from .._store import columns, old_results
+from .._store import columns
+from .._store.table_files import TableFiles
 
 if TYPE_CHECKING:
     from .subject import Tables
@@ -109,7 +110,7 @@ def draw(messages: pd.DataFrame, title: str) -> str:
     half = len(devices) // 2
     names = [*devices[:half], BROKER, *devices[half:]]
     places = {name: LEFT + COLUMN * (number + 0.5) for number, name in enumerate(names)}
-    arrows = [_arrow(row) for row in old_results.with_operations(_filled(messages)).to_dict("records")]
+    arrows = [_arrow(row) for row in _filled(messages).to_dict("records")]
     arrows.sort(key=lambda arrow: (arrow.sent, arrow.received, arrow.source, arrow.target))
     heights, headings = _lay_out(arrows)
     bottom = max(heights.values(), default=HEAD) + 22
@@ -126,9 +127,12 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     for point in tables.points:
         paths = (tables.folder / point.folder).glob("run*/messages.csv")  # a C++ program chooses its runs' numbers
         if path := min(paths, key=lambda found: (len(found.parent.name), found), default=None):
-            beginning = columns.read(path, most=1000)  # some have millions
+            run = TableFiles(path.parent)
+            with run.open("messages") as file:
+                beginning = columns.read(file, most=1000)  # some have millions
             if 0 < len(devices_in(beginning)) <= MAX_DEVICES:
-                messages = columns.read(path)
+                with run.open("messages") as file:
+                    messages = columns.read(file)
                 chart = draw(first_exchange(messages), " ".join(["Messages", *tables.values[point.number]]))
                 yield Section(
                     "Messages", "Sequence chart of the messages from the start of the run through the first key "

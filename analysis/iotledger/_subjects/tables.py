@@ -9,21 +9,21 @@ import io
 import itertools
 import re
 from collections import Counter
-from contextlib import contextmanager
-from functools import cached_property, partial
+from functools import cached_property
 from pathlib import Path
-from typing import IO, Any, Iterable, Iterator, Mapping, Sequence
+from typing import Any, Iterable, Iterator, Mapping, Sequence
 
 import numpy as np
 import pandas as pd
 
-from .._base import interrupts, sections
+from .._base import sections
 from .._base.described import FAULTS, TABLES
 from .._base.frames import condensed, extended, joined, places, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
 from .._base.text import listed, setting
 from .._figures.marks import Marks
-from .._store import description, manifest, old_results, parquet, records, row_digests
+from .._store import description, manifest, parquet, records, row_digests
+from .._store.table_files import TableFiles
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
 from .events import LOAD_BEGAN
@@ -47,8 +47,10 @@ class Tables:
     how large it is. What counts all rows is in `whole` and `moments`.
     """
 
-    def __init__(self, folder: Path, points: Sequence[Point] = WITHOUT_SWEEP):
+    def __init__(self, folder: Path, points: Sequence[Point] = WITHOUT_SWEEP, has_manifest: bool = True):
+        """@param has_manifest as `TableFiles` has it"""
         self.folder = folder
+        self._files = TableFiles(folder, points, has_manifest)
         self.points = points
         self.keys = list(points[0].values)  # that are swept
         self.names = list(short_names(self.keys).values())  # heads of the keys' columns
@@ -66,31 +68,19 @@ class Tables:
         self._scenarios: dict[int, Mapping[str, Any]] = {}
         self._described: dict[str, pd.DataFrame] = {}
         self._finders: dict[int, description.NodeFinder] = {}  # by point
-        self._old_descriptions: dict[int, Mapping[str, str]] = {}  # of the points that have stored none
         self._counts: dict[str, pd.DataFrame] = {}  # `count` of the rows, by the columns of `Subject.counted_by`
         self._texts: Counter[tuple[int, str, str, str]] = Counter()  # of devices.csv, if not all of it is kept
 
     def __contains__(self, name: str) -> bool:
-        return self._path(name).is_file()
-
-    def _path(self, name: str) -> Path:
-        path = self.folder / f"{name}.csv"
-        return path if path.is_file() else path.with_suffix(".parquet")
-
-    @contextmanager
-    def _open(self, name: str) -> Iterator[IO[bytes]]:
-        """A table as CSV, however it is stored."""
-        path = self._path(name)
-        with interrupts.undisguised(), open(path, "rb") if path.suffix == ".csv" else parquet.as_csv(path) as file:
-            yield file
+        return name in self._files
 
     def size(self, name: str) -> int:
         """The size of a table's file [B]."""
-        return self._path(name).stat().st_size
+        return self._files.size(name)
 
     def digest_runs(self, name: str) -> dict[tuple[int, int], bytes]:
         """A digest of all rows of a merged table, for each point and run that has any."""
-        with self._open(name) as file:
+        with self._files.open(name) as file:
             return row_digests.digest_runs(file)
 
     @cached_property
@@ -137,44 +127,17 @@ class Tables:
     def described(self, name: str) -> pd.DataFrame:
         """A table of the description of what was built, with the rows of one run of each point.
 
-        It is there for results of earlier releases, too. An empty text is "", and an empty number NaN.
+        An empty text is "", and an empty number NaN.
         """
         if name not in self._described:
-            parts = []
+            rows = description.read(name, io.StringIO("run"))
             if name in self:
-                with self._open(name) as file:
-                    rows = description.read(name, file)
-                parts.append(rows[rows["run"] == rows.groupby("point")["run"].transform("min")])
-            parts += [description.read(name, io.StringIO(text)).assign(point=point)
-                      for point, text in self.supply(name).items()]
-            rows = pd.concat([part for part in parts if len(part)] or [description.read(name, io.StringIO("run"))])
+                with self._files.open(name) as file:
+                    stored = description.read(name, file)
+                if len(stored):
+                    rows = stored[stored["run"] == stored.groupby("point")["run"].transform("min")]
             self._described[name] = rows.sort_values("point", kind="stable", ignore_index=True)
         return self._described[name]
-
-    def supply(self, name: str) -> dict[int, str]:
-        """A table of the description as CSV, for each point whose runs are of an earlier release."""
-        for point in self._undescribed:
-            if point.number not in self._old_descriptions:
-                self._old_descriptions[point.number] = old_results.describe(
-                    self.scenario(point.number), self._folder_of(point), partial(self._resources_at, point.number))
-        return {point.number: self._old_descriptions[point.number].get(name, "run") for point in self._undescribed}
-
-    @cached_property
-    def _undescribed(self) -> list[Point]:
-        """The points that have no rows in nodes.csv."""
-        there = {point for rows in self.pieces("nodes", ()) for point in rows["point"]} if "nodes" in self else set()
-        return [point for point in self.points if point.number not in there]
-
-    def _resources_at(self, point: int) -> pd.DataFrame:
-        return self._resource_nodes[self._resource_nodes["point"] == point]
-
-    @cached_property
-    def _resource_nodes(self) -> pd.DataFrame:
-        """The name, role and host of each node in resources.csv, by point."""
-        words = ["node", "role", "host"]
-        pieces = self.pieces("resources", words) if "resources" in self else ()
-        parts = [rows.drop_duplicates(["point", "node", "role"]) for rows in pieces]
-        return pd.concat(parts) if parts else pd.DataFrame(columns=["point", *words])
 
     @property
     def nodes(self) -> pd.DataFrame:
@@ -266,7 +229,7 @@ class Tables:
 
     @cached_property
     def _recorded(self) -> dict[str, bool]:
-        return parquet.recorded_types(self._path("devices")) if "devices" in self else {}
+        return parquet.recorded_types(self._files.path("devices")) if "devices" in self else {}
 
     def count_texts(self) -> dict[tuple[int, str, str, str], int]:
         """How often each text was recorded in all rows, by point, group, column and text."""
@@ -275,7 +238,7 @@ class Tables:
 
     def pieces(self, name: str, words: Sequence[str], numbers: Sequence[str] = ()) -> Iterator[pd.DataFrame]:
         """These columns of all rows of a table, with `point` and `run`, piece by piece."""
-        with self._open(name) as file, pd.read_csv(
+        with self._files.open(name, [*words, *numbers]) as file, pd.read_csv(
                 file, usecols=["point", "run", *words, *numbers].__contains__, dtype=dict.fromkeys(words, str),
                 keep_default_na=False, na_values=dict.fromkeys(numbers, [""]), chunksize=CHUNK) as chunks:
             for rows in chunks:
@@ -323,7 +286,7 @@ class Tables:
     def first_run(self) -> tuple[int, int]:
         """The point and the number of the run that is shown over time: the first that has a workload, if any has."""
         if "transactions" in self:
-            with self._open("transactions") as file:
+            with self._files.open("transactions", ()) as file:
                 first = pd.read_csv(file, nrows=1)
             if len(first):
                 return first["point"].iloc[0] if "point" in first else 1, first["run"].iloc[0]
@@ -335,10 +298,7 @@ class Tables:
         return shares and f"Percentiles and distributions use a random sample ({shares}). Other figures use all rows."
 
     def read(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> pd.DataFrame:
-        """Reads these columns, of which only numbers can be missing, and each row's point and run.
-
-        A column that the table has not is empty.
-        """
+        """Reads these columns, of which only numbers can be missing, and each row's point and run."""
         if subject.name not in self:
             return subject.prepare(self, pd.DataFrame(columns=["point", "run", *words, *numbers]))
         chunks, kept = self._chunks(subject, words, numbers), []
@@ -366,14 +326,13 @@ class Tables:
         by, counts = subject.counted_by(self), []
         types = {**{word: "category" if word in subject.categorical else str for word in words},
                  **dict.fromkeys(numbers if subject.name == "devices" else (), float)}
-        with self._open(subject.name) as file, pd.read_csv(
+        with self._files.open(subject.name, columns) as file, pd.read_csv(
                 file, usecols=columns.__contains__, dtype=types, keep_default_na=False,
                 na_values=dict.fromkeys(numbers, ["", "nan", "-nan"]), chunksize=CHUNK,
                 float_precision="high" if subject.has_only_times else "round_trip") as chunks:
             for rows in chunks:
-                # One run has no point, and an earlier release wrote fewer columns.
-                rows = extended(rows, **{column: 1 if column == "point" else "" if column in words else np.nan
-                                         for column in columns if column not in rows})
+                if "point" not in rows:  # of one run
+                    rows = extended(rows, point=1)
                 if by:
                     keys = {key: rows[key] for key in ("point", "run", *by)}
                     counts.append(condensed(keys).groupby(list(keys), as_index=False, sort=False).sum())

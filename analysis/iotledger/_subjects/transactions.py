@@ -83,7 +83,7 @@ class Transactions(Activity):
         is_queued = is_known & queued.notna()
         return rows.assign(
             success=(rows["code"] == "VALID") | ((rows["kind"] == "read") & (rows["code"] == "OK")),
-            attempt_s=rows["attempt_s"].fillna(rows["submit_s"]), committed_s=committed,
+            committed_s=committed,
             queued_s=queued, batched_s=batched.where(is_queued), decided_s=decided.where(is_queued),
             cut_s=cut.where(is_known), agreed_s=agreed.where(is_known), confirmed_s=block["confirmed_s"].astype(float))
 
@@ -381,14 +381,12 @@ def _confine(block: pd.DataFrame, begin: pd.Series, end: pd.Series) -> tuple[pd.
 
 
 def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
-    """The row of blocks.csv for each transaction. Earlier releases name no channel: then only a single one is known."""
+    """The row of blocks.csv for each transaction."""
     blocks = tables.blocks.drop_duplicates(["point", "run", "channel", "number"]).rename(columns={"number": "block"})
     if blocks.empty:
         return blocks.reindex(rows.index)
-    # Every run confirms the chaincode's definition, unless it is of a release that did not record that.
+    # Every run confirms the chaincode's definition. Without any such time, an empty one is unknown and not endless.
     is_recorded = blocks.groupby(["point", "run"])["confirmed_s"].transform("count") > 0
     blocks = blocks.assign(confirmed_s=blocks["confirmed_s"].mask(is_recorded & blocks["confirmed_s"].isna(), np.inf))
-    only = {point: own.iloc[0] for point, own in blocks.groupby("point")["channel"] if own.nunique() == 1}
     keys = {"point": float, "run": float, "block": float, "channel": str}
-    own = rows[list(keys)].assign(channel=rows["channel"].where(rows["channel"] != "", rows["point"].map(only)))
-    return own.astype(keys).merge(blocks.astype(keys), "left", list(keys)).set_index(rows.index)
+    return rows[list(keys)].astype(keys).merge(blocks.astype(keys), "left", list(keys)).set_index(rows.index)

@@ -18,7 +18,7 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from .._base.frames import label_rows, places
-from .._store import old_draws
+from .._store import inferred_draws
 from . import periods
 from .outcomes import Activity
 from .subject import Tables, once
@@ -71,9 +71,9 @@ def of_table(tables: Tables, activity: Activity) -> RowTrials:
             if DRAWS in tables:
                 draws = _read_draws(tables).get(keys[sender], np.empty(0))
             elif is_program[sender]:
-                draws = old_draws.infer_sleeps(times)
+                draws = inferred_draws.infer_sleeps(times)
             else:
-                draws = old_draws.infer_bursts(times, intervals[sender])
+                draws = inferred_draws.infer_bursts(times, intervals[sender])
             within_sender[positions] = np.searchsorted(draws, times)
             if len(draws):
                 drawing_groups.add(groups[sender])

@@ -10,7 +10,7 @@ from typing import Iterator
 import numpy as np
 import pandas as pd
 
-from .._base.frames import extended, selected
+from .._base.frames import selected
 from .._base.quantities import Quantity
 
 # Resources: what counts in total, and roles that are no nodes, as they run on another's.
@@ -33,12 +33,8 @@ JOULES = (
 
 
 def measured(samples: pd.DataFrame) -> pd.DataFrame:
-    """Return the rows of resources.csv, except for times when the run only waited for a timeout.
-
-    Earlier releases wrote no `measured_s`, and measured all the time.
-    """
-    lengths = samples["measured_s"].fillna(samples["time_s"] - samples["begin_s"])
-    return selected(extended(samples, measured_s=lengths), lengths > 0)
+    """Return the rows of resources.csv, except for times when the run only waited for a timeout."""
+    return selected(samples, samples["measured_s"] > 0)
 
 
 def of_hosts(samples: pd.DataFrame) -> Iterator[Quantity]:

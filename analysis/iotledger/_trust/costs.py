@@ -88,14 +88,14 @@ class _Point:
 
     rows: list[Row] = field(default_factory=list)
     # By role and host, the rows of its profile that were charged, such as `rsa-keygen 2048`. None
-    # for a result of an earlier release.
+    # without charges.csv.
     charged: defaultdict[tuple[str, str], set[str]] | None = None
     # By role and host, the charged operations whose cost is unknown, with where their times come
     # from, such as `taken from raspberry-pi-4`.
     unknown: defaultdict[tuple[str, str], dict[str, str]] = field(
         default_factory=lambda: defaultdict(dict)
     )
-    # By role, host and origin, the operations of charges.csv. Earlier releases have no origins.
+    # By role, host and origin, the operations of charges.csv. An unknown origin is empty.
     origins: defaultdict[tuple[str, str, str], set[str]] = field(
         default_factory=lambda: defaultdict(set)
     )
@@ -150,8 +150,8 @@ def _describe_points(tables: Tables) -> dict[int, _Point]:
                     point.charged = defaultdict(set)
                 operation = f"{row['operation']} {row['key_bits']}".strip()
                 point.charged[row["role"], row["host"]].add(operation)
-                point.origins[row["role"], row["host"], row.get("origin", "")].add(operation)
-                if row.get("unknown"):  # earlier releases lack the column
+                point.origins[row["role"], row["host"], row["origin"]].add(operation)
+                if row["unknown"]:
                     point.unknown[row["role"], row["host"]][operation] = row["unknown"]
     return dict(points)
 
@@ -159,7 +159,7 @@ def _describe_points(tables: Tables) -> dict[int, _Point]:
 def _facts_of_runs(tables: Tables, point: Point) -> list[RunFacts]:
     """Return the facts of a point's runs, once for each set of profiles.
 
-    Runs that were kept from an earlier release may have had other profiles.
+    Runs that --keep has kept may have had other profiles.
     """
     top = tables.folder
     places = []

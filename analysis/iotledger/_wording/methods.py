@@ -71,7 +71,7 @@ def _tell_program(facts: Mapping[str, Any], repetition: Repetition) -> str:
     versions = facts.get("versions", {})
     program = "iot-ledger"
     if any(repetition.versions):
-        program += " " + listed([name or "an earlier version" for name in repetition.versions])
+        program += " " + listed([name or "an unrecorded version" for name in repetition.versions])
     commits = [
         commit[:COMMIT_DIGITS] + (" with local changes" if commit.endswith(DIRTY) else "")
         for commit in facts.get("commit", "").split(", ")
@@ -113,7 +113,7 @@ def _describe_remainders(tables: Tables) -> Iterator[str]:
     if "charges" in tables:
         for rows in tables.pieces("charges", ["profile", "operation", "origin"]):
             parts = rows[rows["operation"].str.startswith(REMAINDER)]
-            for profile, origin in zip(parts["profile"], parts.get("origin", ())):
+            for profile, origin in zip(parts["profile"], parts["origin"]):
                 profiles.setdefault(origin, set()).add(profile)
     missing = profiles.pop(MISSING, set())
     if profiles:

@@ -36,7 +36,7 @@ def build(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml: s
 
     @param state of the sweep, if it has not ended @param answer called when there is a summary @return the tables
     """
-    tables = Tables(out, points)
+    tables = Tables(out, points, has_manifest=False)
     tables.unfinished = state
     numbers = summary.summarise(tables)
     summary.write(numbers, out / "summary.csv")

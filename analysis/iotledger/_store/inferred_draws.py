@@ -1,9 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Infers a sender's draws from its operations, for results that have no draws.csv.
+"""Infers a sender's draws from its operations, for a result without draws.csv.
 
-These are the results of releases up to 1.2.0, and those of a user's own ns-3 program.
+A user's own ns-3 program does not record them.
 """
 
 from __future__ import annotations

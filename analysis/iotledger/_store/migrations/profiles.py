@@ -1,0 +1,22 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What a shipped profile was before it got lines that change no cost of a stored run."""
+
+from __future__ import annotations
+
+import re
+
+# The last operations of a shipped host profile, which no run of an earlier release could use.
+ADDED_ROWS = re.compile(rb"(?m)^  ec-p256-multiply:.*\n(?: .*\n)*")
+# The names of the libraries in a shipped host profile's rows.
+ROW_LIBRARIES = re.compile(rb"(?m)^    +library: .*\n|(?<=\], )library: [^,]*, ")
+# Values of keys that name a profile, as stored scenarios may have them.
+FORMER_NAMES = {("mqtt.profile", "none"): "mosquitto"}
+
+
+def list_former_contents(content: bytes) -> list[bytes]:
+    """Return the contents that a profile's file may have had with the same costs."""
+    without_libraries = ROW_LIBRARIES.sub(b"", content)
+    texts = [content, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
+    return texts[1:] + [text.split(b"\nmeasured:")[0] + b"\n" for text in texts]
