@@ -5,6 +5,7 @@
 
 import itertools
 
+import pandas
 import yaml
 
 from iotledger._base.points import Point
@@ -48,6 +49,7 @@ def write_run(folder, run=1, columns="", **tables):
             head + "\n" + "".join(f"{run},{row}\n" for row in rows), encoding="utf-8"
         )
     facts = {
+        "format": 1,  # so that the migrations supply the description, and what HEADS lack
         "scenario": {},
         "digest": "",
         "run": run,
@@ -79,6 +81,18 @@ def write_sweep(out, axes, repetitions, of_run, stored_as="csv"):
     (out / "scenario.yaml").write_text(text, encoding="utf-8")
     tables = merge.publish(out, points, repetitions, text)
     return Result(out), tables
+
+
+def backdate(folder, **lacking):
+    """Make a run look like one of the first releases. @param lacking columns, by table"""
+    for name, columns in lacking.items():
+        rows = pandas.read_csv(folder / f"{name}.csv", dtype=str, na_filter=False)
+        rows.drop(columns=columns).to_csv(folder / f"{name}.csv", index=False)
+    for name in ("nodes", "causes", "faults"):
+        (folder / f"{name}.csv").unlink(missing_ok=True)
+    facts = {**manifest.load(folder), "format": 1, "versions": {}}
+    del facts["profileFacts"]
+    manifest.write(folder, facts, set(manifest.files_in(folder)) - {manifest.NAME})
 
 
 def published(latencies, group="sensor"):

@@ -19,7 +19,7 @@ from iotledger._base.places import PROFILES
 from iotledger._calibrate import speed_output
 from iotledger._calibrate.host_costs import HostCosts, Operation
 from iotledger._commands import calibrate_host
-from iotledger._store.profile_facts import ADDED_ROWS
+from iotledger._store.migrations.profiles import ADDED_ROWS
 from iotledger.reproduce import openssl
 
 RSA = "rsa 2048 bits 0.010000s 0.000250s    100.0   4000.0\n"

@@ -541,7 +541,7 @@ def test_a_log_is_compared_with_the_blocks(simulated, monkeypatch, has_columns):
     assert list(rows["error"]) == pytest.approx(
         [0, 1, 0, 0] if has_columns else [math.nan] * 2 + [0, 0], nan_ok=True
     )
-    assert any("earlier release" in note for note in found.notes) != has_columns
+    assert any("no validation and commit times" in note for note in found.notes) != has_columns
     assert found.answer().verdict == ("differs" if has_columns else "unclear")
 
 

@@ -15,7 +15,7 @@ from iotledger._base.described import CAUSES, Cause
 from iotledger._evaluation import summary
 from iotledger._judging import candidates
 from iotledger._judging.outcome import Outcome
-from iotledger._store import old_results
+from iotledger._store.migrations import sentences
 from iotledger._subjects.tables import Tables
 
 pytestmark = pytest.mark.filterwarnings("ignore")
@@ -99,13 +99,13 @@ def test_the_sentences_of_an_earlier_release_give_the_same_codes_and_faults(resu
     tables = Tables(results[name].folder)
 
     for row in tables.causes.itertuples():
-        code, message = old_results.read_cause(row.event, row.cause)
+        code, message = sentences.read_cause(row.event, row.cause)
         assert message == row.message
         assert (
             code == row.cause_code or not CAUSES[row.cause_code]["text"] and row.event != "failed"
         )
-    periods = old_results.with_faults(tables.faults[:0], tables.all_events, tables.scenario, ())
-    assert periods.to_dict("records") == tables.faults.to_dict("records")
+    periods = sentences.list_faults(tables.all_events, tables.scenario(1).get("faults") or ())
+    assert periods == tables.faults[list(sentences.OF_FAULT)].to_numpy().tolist()
 
 
 @pytest.mark.parametrize("name", ["limits", "password"])

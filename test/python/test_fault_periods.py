@@ -10,7 +10,7 @@ import pandas as pd
 import pytest
 
 import iotledger as il
-from iotledger._store import old_results
+from iotledger._store.migrations import sentences
 
 TRAFFIC = {"duration": "50s", "publishers": {"count": 2, "interval": "1s"}}
 NESTED = [(10, 40), (15, 17)]
@@ -226,7 +226,7 @@ def test_a_further_name_on_each_side_of_a_partition_takes_less_than_20_kilobytes
 
 
 def test_an_attack_that_never_began_is_no_fault_of_a_run(monkeypatch):
-    monkeypatch.setattr(old_results, "_periods", None)  # only for earlier releases
+    monkeypatch.setattr(sentences, "list_faults", None)  # only for earlier releases
     verification = {"devices": 2, "rounds": 1, "payload": "1B"}
 
     result = il.run(
@@ -240,6 +240,6 @@ def test_the_attacks_of_an_earlier_release_may_begin_at_a_fraction_of_a_second()
     events = pd.DataFrame({"point": [1], "run": 1, "time_s": 0.0, "node": "broker", "event": "log"})
     scenario = {"faults": [{"type": "flood", "at": "500ms", "until": "1500ms"}]}
 
-    faults = old_results.with_faults(events.iloc[:0], events, lambda point: scenario, ())
+    faults = sentences.list_faults(events, scenario["faults"])
 
-    assert faults[["type", "begin_s", "end_s"]].values.tolist() == [["flood", 0.5, 1.5]]
+    assert faults == [["flood", "attacker1", 0.5, 1.5]]

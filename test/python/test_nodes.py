@@ -15,7 +15,8 @@ import iotledger as il
 from iotledger import cli
 from iotledger._base.points import yaml_value
 from iotledger._results import merge
-from iotledger._store import columns, old_results
+from iotledger._store import columns
+from iotledger._store.migrations import description
 from iotledger._subjects import failures, network
 from iotledger._subjects.tables import Tables
 from iotledger._writing import overview
@@ -360,7 +361,7 @@ def test_a_sweep_that_has_kept_old_runs_describes_all_its_points(tmp_path):
 
     result = il.sweep(il.Scenario.load("sweep.yaml"), out="result", messages=True, keep=True)
 
-    assert set(pandas.read_csv("result/nodes.csv")["point"]) < set(before["point"])
+    assert set(pandas.read_csv("result/nodes.csv")["point"]) == set(before["point"])
     pandas.testing.assert_frame_equal(result.nodes, before, check_dtype=False)
 
 
@@ -390,7 +391,7 @@ def test_a_stored_scenario_is_described_without_its_files(tmp_path):
     for path in tmp_path.iterdir():
         path.unlink()
 
-    Path("nodes.csv").write_text(old_results.describe(stored, tmp_path, pandas.DataFrame)["nodes"])
+    Path("nodes.csv").write_text(description.describe(stored, tmp_path, None)["nodes"])
 
     known = expected.columns.difference(["sleep_w", "radio_energy", "added_delay_s"])
     pandas.testing.assert_frame_equal(columns.read("nodes.csv")[known], expected[known])

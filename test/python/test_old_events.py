@@ -5,9 +5,11 @@
 
 import csv
 
+import pandas
 import pytest
 
 import iotledger as il
+from fake_results import backdate
 from iotledger._base.points import Point
 from iotledger._evaluation import summary
 from iotledger._results import merge
@@ -41,11 +43,12 @@ FAILOVER = {
 
 
 def with_events(result, change):
-    """The tables of a result after each row of its events.csv was changed."""
+    """The tables of a result of the first releases after each row of its events.csv was changed."""
     path = result.folder / "events.csv"
     rows = [change(row) for row in csv.reader(path.read_text(encoding="utf-8").splitlines())]
     with open(path, "w", encoding="utf-8", newline="") as file:
         csv.writer(file).writerows(rows)
+    backdate(result.folder)
     return Tables(result.folder)
 
 
@@ -86,6 +89,5 @@ def test_a_long_line_of_an_earlier_run_is_merged_with_newer_runs(tmp_path):
 
     merge.merge_tables(tmp_path, [(point, tmp_path / "run1"), (point, tmp_path / "run2")])
 
-    assert (
-        tmp_path / "events.csv"
-    ).read_text() == f"point,run,detail,count\n1,1,{text},\n1,2,y,3\n"
+    rows = pandas.read_csv(tmp_path / "events.csv", dtype=str, na_filter=False)
+    assert rows[["run", "detail", "count"]].values.tolist() == [["1", text, ""], ["2", "y", "3"]]

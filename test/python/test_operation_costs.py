@@ -17,6 +17,7 @@ from iotledger._calibrate.host_costs import HostCosts, Operation
 from iotledger._sensitivity import variants
 from iotledger._sensitivity.catalog import Catalog
 from iotledger._store import description, profile_facts
+from iotledger._store.migrations.profiles import ADDED_ROWS, ROW_LIBRARIES
 from iotledger._trust import costs
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -79,8 +80,8 @@ def test_the_manual_lists_every_name():
 def test_runs_from_before_the_operations_still_recognize_their_profile():
     """The other shipped profiles of that time have other costs today."""
     name, digest = "esp32", "7f57dc8abf18"
-    content = profile_facts.ROW_LIBRARIES.sub(b"", (PROFILES / f"{name}.yaml").read_bytes())
-    before = profile_facts.ADDED_ROWS.sub(b"", content)
+    content = ROW_LIBRARIES.sub(b"", (PROFILES / f"{name}.yaml").read_bytes())
+    before = ADDED_ROWS.sub(b"", content)
     whole = hashlib.sha256(before).hexdigest()
     scenario = f"crypto: {{ profile: {name} }}"
 

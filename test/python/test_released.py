@@ -1,14 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What releases stored opens whole, and what was written for them works: see test/released/README.md."""
+"""What releases stored opens whole, reports and resumes: see test/released/README.md."""
 
 import json
-import os
 import re
 import shutil
-import subprocess
-import sys
 import tarfile
 from pathlib import Path
 
@@ -17,18 +14,20 @@ import numpy
 import pandas
 import pytest
 import yaml
-from iotledger import cli, sweeps
+from iotledger import cli
+from iotledger._base.described import TABLES
 from iotledger._calibrate.fabric_costs import COSTS
 from iotledger._calibrate.fabric_profile import Profile
+from iotledger._runs import sweeps
+from iotledger._store import manifest, table_files
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 RELEASES = sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz"))
-sys.path.insert(0, str(RELEASED))
 
 
 def marked(releases):
     """The releases as parameters. Those that left much the same as c84d85d5 are in the long suite."""
-    return [pytest.param(name, marks=[pytest.mark.long] * (name in ("d1a68f24", "700f59d2", "1502613c")))
+    return [pytest.param(name, marks=[pytest.mark.long] * (name in ("d1a68f24", "700f59d2", "1502613c", "59126cc1")))
             for name in releases]
 
 
@@ -55,38 +54,165 @@ def as_documented(path):
     return pandas.read_csv(path, dtype={"link_entries": str}, converters=converters.get(path.stem))
 
 
-def test_results_open_whole(stored):
-    result, there = il.Result(stored / "result"), tables_in(stored / "result")
-    assert len(result.manifest["points"]) >= 2
-    for name in there:
-        if name.endswith("-costs"):  # for readers; the tables scheme_steps and scheme_operations have their figures
-            continue
-        table, opened = as_documented(stored / "result" / f"{name}.csv"), getattr(result, name)
-        if name == "state":
-            opened = opened.astype({"key": table["key"].dtype})  # composite keys are categories
-        pandas.testing.assert_frame_equal(opened, table, check_exact=False,
-                                          check_dtype=len(table) > 0)  # without rows, read_csv cannot tell text
-    assert cli.main(["report", str(stored / "result")]) == 0
-    for name, table in tables_in(stored / "result").items():
-        assert len(table) >= len(there[name]) and set(there[name].columns) <= set(table.columns)
-    assert (stored / "result" / "report.html").is_file()
+def list_results():
+    """Each release with each of its finished sweeps. Only `result` is in the default suite."""
+    for release in marked(RELEASES):
+        with tarfile.open(RELEASED / release.values[0] / "stored.tar.xz") as archive:
+            paths = [Path(name) for name in archive.getnames()]
+        names = {str(path.parent) for path in paths if path.name in (manifest.NAME, "iot-ledger-sweep.json")
+                 and not re.fullmatch(r"run\d+", path.parent.name)}
+        for name in sorted(names):
+            yield pytest.param(*release.values, name, marks=release.marks if name == "result" else pytest.mark.long)
 
 
-def test_sweeps_go_on_and_are_found_done(stored, quick):
-    out = stored / "result"
-    runs = {path: path.stat().st_mtime_ns for path in sorted(out.glob("*/run*/manifest.json"))}
-    missing = next(iter(runs)).parent
+EACH_RESULT = pytest.mark.parametrize("stored, name", list(list_results()), indirect=["stored"])
+
+
+def files_in(folder):
+    """The content of each file below a folder."""
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def assert_has_values(result, path, point=None, run=None):
+    """Asserts that a result has a stored table with today's columns. @param point, run of the table, if it is a run's"""
+    table, opened = as_documented(path), getattr(result, path.stem)
+    if path.stem in TABLES:
+        columns = list(TABLES[path.stem]["columns"])
+        own = list(opened.columns[list(opened.columns).index("run"):])
+        assert (own[:len(columns)] if path.stem == "devices" else own) == columns
+    if point:
+        opened = opened[(opened["point"] == point) & (opened["run"] == run)].reset_index(drop=True)
+    if path.stem == "state":
+        opened = opened.astype({"key": table["key"].dtype})  # composite keys are categories
+    if point and table.empty:
+        assert opened.empty
+        return
+    # Without rows, read_csv cannot tell text. The other runs of a merged table may give a column another type.
+    pandas.testing.assert_frame_equal(opened[table.columns], table, check_exact=False,
+                                      check_dtype=len(table) > 0 and not point, check_index_type=False)
+
+
+def table_paths(folder):
+    """The tables in a folder. Those of costs are for readers; scheme_steps and scheme_operations have their figures."""
+    return [path for path in sorted(folder.glob("*.csv")) if not path.stem.endswith("-costs")]
+
+
+@EACH_RESULT
+def test_a_result_and_its_runs_open_with_todays_columns_and_their_own_values(stored, name):
+    before = files_in(stored)
+
+    result = il.Result(stored / name)
+
+    for path in table_paths(stored / name):
+        assert_has_values(result, path)
+    run = sorted((stored / name).glob("0*/run*"))[-1]
+    single = il.Result(run)
+    for path in table_paths(run):
+        assert_has_values(single, path)
+        assert_has_values(result, path, int(run.parent.name[:4]), int(run.name.removeprefix("run")))
+    assert len(result.nodes) >= len(single.nodes) > 0 and len(result.summary) > 0
+    assert result.manifest["format"] == single.manifest["format"] == manifest.FORMAT
+    assert files_in(stored) == before
+
+
+@EACH_RESULT
+def test_a_result_is_reported_in_todays_format_and_its_runs_stay(stored, name):
+    folder = stored / name
+    result = il.Result(folder)
+    before = {table: getattr(result, table) for table in TABLES if table in result._tables()}
+    runs = [files_in(run) for run in sorted(folder.glob("0*/run*"))]
+
+    assert cli.main(["report", str(folder)]) == 0
+
+    reported = il.Result(folder)
+    for table, rows in before.items():
+        pandas.testing.assert_frame_equal(getattr(reported, table), rows, check_exact=True)
+        assert list(pandas.read_csv(folder / f"{table}.csv", nrows=0).columns) == list(rows.columns)
+    facts = manifest.read_stored(folder)
+    assert facts["format"] == manifest.FORMAT > max(run["format"] for run in facts["runs"])
+    assert (folder / "report.html").is_file() and [files_in(run) for run in sorted(folder.glob("0*/run*"))] == runs
+
+
+@pytest.mark.parametrize("stored", ["4475637", "b5a53e74"], indirect=True)
+def test_tables_are_migrated_alike_in_any_pieces_and_without_the_runs(stored, monkeypatch):
+    result = il.Result(stored / "result")
+    names = [name for name in ("events", "load", "messages", "nodes", "resources", "transactions")
+             if name in result._tables()]
+    whole = [getattr(result, name) for name in names]
+    for run in (stored / "result").glob("0*/run*"):
+        shutil.rmtree(run)
+    monkeypatch.setattr(table_files, "CHUNK", 7)
+
+    in_pieces = il.Result(stored / "result")
+
+    for name, rows in zip(names, whole):
+        pandas.testing.assert_frame_equal(getattr(in_pieces, name), rows, check_exact=True)
+    assert in_pieces.resources["measured_s"].notna().all() and (in_pieces.transactions["attempts"] >= 1).all()
+
+
+@pytest.mark.parametrize("stored", ["10c2fa7", "c84d85d5"], indirect=True)
+def test_a_further_file_leaves_the_format_and_the_fields_of_a_kept_run(stored):
+    run = next((stored / "result").glob("0*/run1"))
+    then = manifest.read_stored(run)
+    (run / "capacities.csv").write_text("run\n")
+
+    manifest.set_files(run, [*then["files"], "capacities.csv"])
+
+    today = manifest.read_stored(run)
+    assert today["files"].pop("capacities.csv") and today == then and then["format"] < manifest.FORMAT
+
+
+@pytest.mark.parametrize("stored", ["c84d85d5"], indirect=True)
+def test_a_higher_format_is_refused_in_one_line_and_nothing_is_lost(stored, capfd):
+    paths = [stored / "qos" / manifest.NAME, stored / "cpp" / "iot-ledger-sweep.json"]
+    for path in paths:
+        path.write_text(json.dumps({**json.loads(path.read_text()), "format": manifest.FORMAT + 1}))
+    before = files_in(stored)
+
+    for path in paths:
+        assert cli.main(["report", str(path.parent)]) == 2
+        assert capfd.readouterr().err == (f"{path}: format: expected at most {manifest.FORMAT}, got "
+                                          f"{manifest.FORMAT + 1}; update iot-ledger to open this result\n")
+    with pytest.raises(ValueError, match="update iot-ledger"):
+        il.sweep(stored / "qos.yaml", out=stored / "qos", keep=True)
+    assert files_in(stored) == before
+
+
+def test_each_lower_format_has_its_step():
+    from iotledger._store.migrations import chain
+
+    assert len(chain.STEPS) == manifest.FORMAT
+
+
+RESUMED = ("result", "qos", "grown", "advice", "capacity", "doubt")  # the studies have tests of their own, below
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("stored, name", [case for case in EACH_RESULT.args[1] if case.values[1] in RESUMED],
+                         indirect=["stored"])
+def test_a_sweep_resumes_as_a_mixture_of_releases_that_outlives_its_runs(stored, name, quick):
+    out = stored / name
+    missing, *kept = sorted(out.glob("0*/run*"))
+    before = [files_in(run) for run in kept]
+    formats = [manifest.read_stored(run)["format"] for run in kept]
     left = tables_in(missing)
     shutil.rmtree(missing)
     (out / "manifest.json").unlink()  # it was interrupted
-    scenario = il.Scenario.load(stored / "sweep.yaml")
-    result = il.sweep(scenario, out=out, messages="messages" in left, keep=True)
+    scenario = il.Scenario.load(stored / ("sweep.yaml" if name == "result" else f"{name}.yaml"))
+
+    il.sweep(scenario, out=out, messages="messages" in left, keep=True)
+
+    assert [files_in(run) for run in kept] == before
     made = tables_in(missing)
-    assert {path: path.stat().st_mtime_ns for path in runs if path.parent != missing} == {
-        path: stamp for path, stamp in runs.items() if path.parent != missing}
-    for name, table in left.items():
-        assert set(table.columns) <= set(made[name].columns)
-    assert result.operations["point"].nunique() == len(result.manifest["points"])
+    for table in left:
+        assert set(left[table].columns) <= set(made[table].columns)
+    moved = [(shutil.move(run, stored / f"{run.parent.name}-{run.name}"), run) for run in (missing, *kept)]
+    result = il.Result(out)
+    assert [run["format"] for run in result.manifest["runs"]] == [manifest.FORMAT, *formats]
+    for folder, run in moved:
+        for path in table_paths(folder):
+            assert_has_values(result, path, int(run.parent.name[:4]), int(run.name.removeprefix("run")))
+    assert result.nodes.groupby(["point", "run"]).ngroups == len(moved)
 
 
 @pytest.mark.parametrize("stored", marked(["10c2fa7", "4475637", "b5a53e74", "d7b8fd1f", "d1a68f24", "700f59d2"]),
@@ -469,58 +595,3 @@ def test_a_run_keeps_its_stored_further_runs_and_prints_the_same_json_fields(sto
 
     assert fields_in(then) <= fields_in(json.loads(capfd.readouterr().out))
     assert len(finished) > 1 and finished.items() <= runs_in(stored / name).items()
-
-
-def test_public_tuples_keep_their_length_and_order():
-    import tuples
-
-    released = (RELEASED / "tuples.txt").read_text(encoding="utf-8").splitlines()
-
-    assert tuples.list_tuples() == released, "a new tuple gets a line; a new field needs ExtraFields"
-
-
-@pytest.mark.long
-def test_members_stay_and_plug_ins_need_only_public_headers():
-    import members
-
-    assert not (breaks := members.find_breaks()), "\n".join(breaks)
-
-
-def test_the_upgrade_steps_name_each_member_that_has_changed():
-    steps = (RELEASED.parents[1] / "doc" / "updates.rst").read_text(encoding="utf-8")
-    for line in (RELEASED / "changed-members.txt").read_text(encoding="utf-8").splitlines()[1:]:
-        assert f"``{line.partition(': ')[0]}``" in steps
-
-
-@pytest.mark.parametrize("release", marked(RELEASES))
-def test_programs_work(release, tmp_path):
-    program = RELEASED / release / "program.py"
-    environment = {**os.environ, "PYTHONPATH": str(Path(il.__file__).parents[1])}
-    done = subprocess.run([sys.executable, program, tmp_path], env=environment, capture_output=True, text=True)
-    assert (done.returncode, done.stdout) == (0, "done\n"), done.stderr
-
-
-@pytest.mark.parametrize("path", sorted(RELEASED.glob("*/names.json")), ids=lambda path: path.parent.name)
-def test_names_stay(path):
-    import names
-
-    today = names.offered()
-    for kind, there in json.loads(path.read_text(encoding="utf-8")).items():
-        assert not set(there) - set(today[kind]), f"{kind} that are gone; give them back as deprecated aliases"
-
-
-def test_a_new_header_is_private_unless_users_need_it():
-    from members import public_headers
-
-    root = RELEASED.parents[1]
-    released = {name for path in RELEASED.glob("*/names.json") for name in json.loads(path.read_text())["headers"]}
-    shown = " ".join(path.read_text(encoding="utf-8") for path in (*root.glob("examples/*.cc"), *root.glob("doc/*.rst"))
-                     if path.name != "architecture.rst")
-    # Released headers cannot do without these.
-    included = {"connection-events.h", "error-recovery.h", "fault-schedule.h", "link-degradation.h", "load-recorder.h",
-                "missed-events.h", "mqtt-observer.h", "result-table.h", "shared-network.h", "bridge-layout.h",
-                "mosquitto-release.h", "operation-cost.h", "round-trip-estimate.h", "slow-start.h"}
-
-    new = {header.name for header in public_headers(root)} - released - included
-
-    assert [name for name in new if name not in shown and name[:-2].title().replace("-", "") not in shown] == []

@@ -8,6 +8,7 @@ import shutil
 import pytest
 
 import iotledger as il
+from fake_results import backdate
 from iotledger._evaluation import summary
 from iotledger._subjects.tables import Tables
 from iotledger._wording import report
@@ -84,7 +85,7 @@ def test_the_report_has_one_set_of_stages(result, recorded, tmp_path):
 
 def test_an_earlier_result_with_two_channels_has_only_the_sum_of_the_last_stages(result, tmp_path):
     folder = shutil.copytree(result.folder, tmp_path / "old")
-    result.transactions.drop(columns="channel").to_csv(folder / "transactions.csv", index=False)
+    backdate(folder, transactions=["channel"])
 
     mean = summary.summarise(Tables(folder)).set_index("quantity")["mean"]
 

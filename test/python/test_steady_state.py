@@ -11,8 +11,9 @@ from typing import Any
 import pytest
 
 import iotledger as il
+from fake_results import backdate
 from iotledger._find import limit_length
-from iotledger._store import description, old_results
+from iotledger._store import description
 from iotledger._subjects import battery, load
 from iotledger._subjects.tables import Tables
 
@@ -127,10 +128,12 @@ def test_the_utilization_of_a_role_is_that_of_its_busiest_node(count: int, inter
 
 
 def test_samples_of_an_earlier_release_add_up() -> None:
-    rows = links(1, "1s").load.drop(columns=["since_s", "top_node", "top_busy_s"])
+    result = links(1, "1s")
+    backdate(result.folder, load=["since_s", "top_node", "top_busy_s"])
 
-    filled = old_results.with_top_nodes(rows.assign(point=1)).query("kind == 'cpu'")
+    filled = il.Result(result.folder).load.query("kind == 'cpu'")
 
+    assert len(filled) > 0
     for _, of_role in filled.groupby("role"):
         seconds = (of_role["busy"] * (of_role["time_s"] - of_role["begin_s"])).sum()
         assert of_role["top_busy_s"].iloc[-1] == pytest.approx(seconds)

@@ -12,7 +12,7 @@ import iotledger as il
 from iotledger import _core
 from iotledger._base.places import SCENARIOS
 from iotledger._core import Code
-from iotledger._store import old_results
+from iotledger._store import manifest
 
 TRAFFIC = "traffic: { duration: 30s, publishers: { count: 2 } }\n"
 LEDGER = (
@@ -164,10 +164,10 @@ def test_a_sweep_stores_the_warnings_of_its_scenario_and_of_its_runs(tmp_path):
     assert result.diagnostics[0] == scenario.diagnostics[0]
 
 
-def test_the_warnings_of_an_earlier_release_get_codes():
+def test_the_warnings_of_an_earlier_release_get_codes(tmp_path):
     lines = ["chaincode basic: unhandled promise rejection", "f.yaml:3: trim: not read, no effect"]
-    stored = old_results.stored_diagnostics({"warnings": lines})
-    warnings = [_core.Diagnostic.from_dict(warning) for warning in stored]
+    stored = manifest.migrate({"format": 1, "scenario": {}, "warnings": lines}, tmp_path)
+    warnings = [_core.Diagnostic.from_dict(warning) for warning in stored["diagnostics"]]
     assert [warning.code for warning in warnings] == [Code.CHAINCODE, Code.OTHER]
     assert [str(warning) for warning in warnings] == lines
 

@@ -6,3 +6,10 @@
 JSON_FORMAT = 1  # of what --json prints, and of explore.json
 TRACE_FORMAT = 1  # of the JSON file of a trace
 PROFILE_FORMAT = 1  # of fitted profiles, which model/crypto/profile-file.h reads
+
+
+class NewerFormat(ValueError):
+    """A result has a higher format than this version reads.
+
+    It is no ResultError, so that nothing takes the result for a broken one and replaces it.
+    """

@@ -27,6 +27,7 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
 
 from .._base.files import replacing
+from .._base.formats import NewerFormat
 from .._base.places import VERSION, find_commit
 
 if TYPE_CHECKING:
@@ -45,10 +46,6 @@ TOTALS: dict[str, Callable[..., Any]] = {  # of a sweep's runs
 
 class ResultError(ValueError):
     """A results folder that cannot be used; one line that names the file."""
-
-
-class NewerFormat(ValueError):
-    """A result of a higher format. It is no ResultError, so that nothing takes it for a broken one and replaces it."""
 
 
 def file_digest(path: str | Path) -> str:

@@ -57,7 +57,7 @@ def without_manifest(folder: Path) -> dict[str, Any] | None:
     if (folder / DESCRIPTION).exists():
         return None
     files = {path.name: {"bytes": path.stat().st_size} for path in folder.glob("*.csv")}
-    return {"format": 1, "files": files}
+    return {"format": 1, "scenario": {}, "files": files}
 
 
 class Releases:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import io
+import re
 from functools import cache, partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, Sequence
@@ -203,11 +204,15 @@ class _Undescribed:
         return {run for rows in source.read(name, ()) for run in _runs_in(rows)}
 
     def _locate(self, point: int) -> Path:
-        return self._folders.get(point, self._stored.folder / "0001")
+        """Return the folder from which a point's scenario names its files."""
+        if point in self._folders:
+            return self._folders[point]
+        run = self._stored.folder.absolute()
+        return run.parent if re.fullmatch("run[0-9]+", run.name) else run
 
     def _read_scenario(self, point: int) -> Mapping[str, Any]:
         if not self._folders:
-            scenario: Mapping[str, Any] = self._stored.facts.get("scenario", {})
+            scenario: Mapping[str, Any] = self._stored.facts["scenario"]
             return scenario
         path = self._locate(point) / "scenario.yaml"
         return sections.read(path.read_text(encoding="utf-8")) if path.is_file() else {}
