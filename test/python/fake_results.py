@@ -30,10 +30,11 @@ HEADS = {
 }
 
 
-def write_run(folder, run=1, columns="", **tables):
+def write_run(folder, run=1, columns="", stored_format=1, **tables):
     """A run of a scenario with devices.
 
     @param columns that they recorded
+    @param stored_format with 1, the migrations supply the description and what HEADS lack
     @param tables rows, without `run`
     """
     folder.mkdir(parents=True, exist_ok=True)
@@ -49,7 +50,7 @@ def write_run(folder, run=1, columns="", **tables):
             head + "\n" + "".join(f"{run},{row}\n" for row in rows), encoding="utf-8"
         )
     facts = {
-        "format": 1,  # so that the migrations supply the description, and what HEADS lack
+        "format": stored_format,
         "scenario": {},
         "digest": "",
         "run": run,

@@ -4,7 +4,8 @@
 """What is told of what failed, and when nothing worked, by hand-made tables."""
 
 import pytest
-from iotledger._base.points import Point
+from iotledger._base.points import Point, yaml_value
+from iotledger._store import manifest
 from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.tables import Tables
 from iotledger._subjects import failures
@@ -35,6 +36,7 @@ def tables_of(folder, **rows_of):
         columns = HEADS[name].split(",")
         lines = [",".join(["1", "1", *(str(row.get(column, "")) for column in columns)]) for row in rows]
         (folder / f"{name}.csv").write_text("\n".join([f"point,run,{HEADS[name]}", *lines, ""]), encoding="utf-8")
+    manifest.write(folder, {"format": 1, "scenario": yaml_value(SCENARIO)}, [])  # the migrations describe its nodes
     return Tables(folder, [POINT])
 
 

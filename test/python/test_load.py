@@ -175,6 +175,9 @@ def test_the_last_sample_counts_the_same_however_long_it_is(end):
             "begin_s": [0.0, 10.0],
             "time_s": [10.0, end],
             "busy": [0.5, 0.25 / (end - 10)],
+            "since_s": 0.0,
+            "top_node": "broker",
+            "top_busy_s": [5.0, 5.25],
         }
     )
     spans = pd.DataFrame(

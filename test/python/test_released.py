@@ -51,7 +51,8 @@ def as_documented(path):
         "state": {"collection": str, "policy": str, "key": lambda cell: cell.replace("\\x00", "\0"),
                   "attributes": lambda cell: tuple(json.loads(cell))},
         "responses": {"payload": str, "error": str, "arguments": lambda cell: tuple(json.loads(cell))}}
-    return pandas.read_csv(path, dtype={"link_entries": str}, converters=converters.get(path.stem))
+    rows = pandas.read_csv(path, dtype={"link_entries": str, "unit": str}, converters=converters.get(path.stem))
+    return rows.astype({name: float for name in rows if rows[name].isna().all()})  # an empty column has no type
 
 
 def list_results():

@@ -48,7 +48,7 @@ def rows_of(*messages):
     return pd.DataFrame([{
         "run": 1, "sent_s": sent, "received_s": received, "from": source, "to": target,
         "topic": "t", "message": message, "exchange": exchange, "detail": "for <device2>",
-        "bytes": 100} for sent, received, source, target, message, exchange in messages])
+        "bytes": 100, "operation": "pubcheck"} for sent, received, source, target, message, exchange in messages])
 
 
 def arrows(svg):

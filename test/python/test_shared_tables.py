@@ -15,8 +15,9 @@ import threading
 import pandas as pd
 import pytest
 
+import fake_results
 import iotledger as il
-from fake_results import published, write_run
+from fake_results import published
 from iotledger._base.points import Point
 from iotledger._results import merge
 from iotledger._store import manifest
@@ -48,6 +49,11 @@ def no_report(monkeypatch):
 
 def contents(folder):
     return {path.name: path.read_bytes() for path in folder.glob("*.csv")}
+
+
+def write_run(*arguments, **tables):
+    """Only a run of today's format shares its tables."""
+    return fake_results.write_run(*arguments, stored_format=manifest.FORMAT, **tables)
 
 
 def are_shared(out):
@@ -82,6 +88,12 @@ def test_small_results_keep_their_own_tables(tmp_path, monkeypatch, no_report):
     before = contents(write_run(tmp_path / RUN, **ROWS).folder)
     publish(tmp_path)
     assert contents(tmp_path / RUN) == before
+
+
+def test_a_run_of_another_format_keeps_its_own_tables(tmp_path, no_report):
+    before = contents(fake_results.write_run(tmp_path / RUN, **ROWS).folder)
+    publish(tmp_path)
+    assert contents(tmp_path / RUN) == before and not are_shared(tmp_path)
 
 
 def test_a_file_system_without_links_has_two_files(tmp_path, monkeypatch, no_report):

@@ -18,7 +18,6 @@ import pytest
 import iotledger as il
 from iotledger import cli
 from iotledger._runs import sweeps
-from iotledger._store import cpp_results
 
 pytestmark = pytest.mark.long
 
@@ -204,7 +203,7 @@ def test_a_finding_is_part_of_a_result():
 
 
 def test_a_folder_that_is_traced_is_a_result_without_any_manifest():
-    recorded = Path("r/0001/run1", cpp_results.RECORDED_TABLE)  # earlier C++ programs wrote neither
+    recorded = Path("r/0001/run1/nodes.csv")  # earlier C++ programs wrote neither
     for file in (*Path("r").rglob("*.json"), recorded):
         file.unlink()
     edit("r/0001/scenario.yaml", "../inputs", str(Path("r/inputs").absolute()))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import io
 from collections import defaultdict
-from typing import IO, TYPE_CHECKING, Iterable, Sequence
+from typing import IO, TYPE_CHECKING, Iterable, Mapping, Sequence
 
 import numpy as np
 import numpy.typing as npt
@@ -15,6 +15,8 @@ import pandas as pd
 
 from .._base.described import TABLES
 from .._base.node_names import NodeNames, split_name
+from .._base.points import Point, cells
+from . import columns
 
 if TYPE_CHECKING:
     from .. import _core
@@ -49,6 +51,21 @@ def of_scenario(scenario: _core.Scenario, name: str) -> pd.DataFrame:
     from .. import _core
 
     return read(name, io.StringIO(_core.describe(scenario)[name]))
+
+
+def merge_points(texts: Mapping[int, str], points: Sequence[Point]) -> pd.DataFrame:
+    """Return the tables of some points as a sweep's merged table has them, with the swept values.
+
+    @param texts the CSV of each of these points, by number @param points all of the sweep
+    """
+    swept = pd.DataFrame.from_records(
+        [{"point": str(number), **values} for number, values in cells(points).items()]
+    )
+    swept = columns.read(
+        io.StringIO(swept.to_csv(index=False)), columns.texts_of(point.values for point in points)
+    )
+    parts = [columns.read(io.StringIO(text)).assign(point=number) for number, text in texts.items()]
+    return swept.merge(pd.concat(parts), on="point")
 
 
 class NodeFinder:

@@ -80,10 +80,6 @@ class TableFiles:
         """Return the size of a table's file [B]; 0 if only a migration has the table."""
         return self.path(name).stat().st_size if name in self._files else 0
 
-    def list_columns(self, name: str) -> list[str]:
-        """Return today's columns of a table, in their order."""
-        return self._lay_out(name, self._read_header(name))
-
     @contextlib.contextmanager
     def open(self, name: str, columns: Collection[str] | None = None) -> Iterator[IO[bytes]]:
         """Open a table as CSV.
@@ -96,14 +92,27 @@ class TableFiles:
         Raises:
             FileNotFoundError: If the folder has no such table.
         """
-        header, layout = self._read_header(name), self.list_columns(name)
         if columns is not None:
-            layout = [column for column in layout if column in (POINT, RUN, *columns)]
-            if set(layout) <= set(header) and not self._is_altered(name, layout):
-                with self._files.open(name) as file:
+            opened = self._open_columns(name, columns)
+        elif self._migration:
+            opened = self.open_as(name, self.list_columns(name))
+        else:
+            opened = self._files.open(name)
+        with opened as file:
+            yield file
+
+    @contextlib.contextmanager
+    def _open_columns(self, name: str, columns: Collection[str]) -> Iterator[IO[bytes]]:
+        layout = list(dict.fromkeys([RUN, *(column for column in columns if column != POINT)]))
+        if not self._is_altered(name, layout):
+            with self._files.open(name) as file:
+                header = self._headers[name] = read_header(file)
+                if set(layout) <= set(header):
+                    file.seek(0)
                     yield file
-                return
-        with self.open_as(name, layout) as file:
+                    return
+        is_merged = POINT in self._read_header(name)
+        with self.open_as(name, [POINT, *layout] if is_merged else layout) as file:
             yield file
 
     @contextlib.contextmanager
@@ -135,17 +144,18 @@ class TableFiles:
     def _swept(self) -> dict[int, dict[str, str]]:
         return cells(self._points)
 
-    def _lay_out(self, name: str, header: list[str]) -> list[str]:
+    def list_columns(self, name: str) -> list[str]:
+        """Return today's columns of a table, in their order."""
+        header = self._read_header(name)
+        if not self._migration:
+            return header
         first = "quantity" if name == SUMMARY else RUN
         start = header.index(first) if first in header else 0
-        front, own = header[:start], header[start:]
-        if front and self._migration and self._points:
-            front = list(dict.fromkeys([POINT, *self._swept[self._points[0].number], *front]))
-        if name not in TABLES:
-            return [*front, *own]
-        described = list(TABLES[name]["columns"])
-        further = own if name == OPEN_ENDED or not self._migration else ()
-        return list(dict.fromkeys([*front, *described, *further]))
+        front, stored = header[:start], header[start:]
+        if front and self._points:
+            front = [POINT, *self._swept[self._points[0].number], *front]
+        described = TABLES[name]["columns"] if name in TABLES else stored
+        return list(dict.fromkeys([*front, *described, *(stored if name == OPEN_ENDED else ())]))
 
     def _rewrite(self, name: str, layout: list[str]) -> Generator[bytes, None, None]:
         source = self._migration.tables if self._migration else self._files

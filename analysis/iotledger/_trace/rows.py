@@ -93,18 +93,20 @@ class Row:
         return f"{what} from {self.source} to {self.target}"
 
     def is_in(self, tables: Tables) -> bool:
-        """Whether the tables of one run have a row with the same texts and times."""
+        """Whether the tables of one run have a row with the texts and times that this one has."""
         if self.activity.name not in tables:
             return False
         described = TABLES[self.activity.name]["columns"]
         compared = [
-            name for name in self.cells if described[name][0] == "text" or described[name][1] == "s"
+            name
+            for name, cell in self.cells.items()
+            if cell and (described[name][0] == "text" or described[name][1] == "s")
         ]
         for rows in tables.pieces(self.activity.name, compared):
             rows = rows[rows[self.source_column] == self.source]
             for name in compared:
                 cell = self.cells[name]
-                if cell and described[name][0] != "text":
+                if described[name][0] != "text":
                     # Parquet keeps the value of a time, not its digits.
                     rows = rows[pd.to_numeric(rows[name]).sub(float(cell)).abs() < 5e-10]
                 else:
@@ -137,7 +139,7 @@ def by_id(tables: Tables, text: str) -> Row:
                 index,
                 int(cells["point"]),
                 int(cells["run"]),
-                {column: cells[column] for column in columns if column in cells},
+                {column: cells[column] for column in columns},
             )
             if not row.cells["latency_s"] or not row.cells[activity.begin] or row.end == row.begin:
                 ending = ", ".join(filter(None, [row.outcome, row.cells.get("cause")]))
@@ -166,9 +168,7 @@ def slowest(tables: Tables, name: str | None, point: int | None, run: int | None
                     rows = rows[rows[column] == wanted]
             if rows.empty:
                 continue
-            rows = activity.prepare(
-                tables, rows.reindex(columns=["point", "run", *words, *numbers])
-            )
+            rows = activity.prepare(tables, rows)
             latencies = rows.loc[activity.is_good(rows), "latency_s"]
             if latencies.max() > longest:
                 found = row_ids.of(activity.name, int(latencies.idxmax()))

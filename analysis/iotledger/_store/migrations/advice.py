@@ -10,7 +10,7 @@ from typing import Any, Mapping
 from ..._base import machine
 
 OF_MEASUREMENT = {"doubtful": False}
-OF_EXPERIMENT = {**OF_MEASUREMENT, "improves": False, "warning": None}
+OF_EXPERIMENT: dict[str, Any] = {**OF_MEASUREMENT, "improves": False, "warning": None}
 
 
 def upgrade(fields: Mapping[str, Any]) -> dict[str, Any] | None:

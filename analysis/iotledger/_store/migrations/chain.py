@@ -15,7 +15,7 @@ from .changes import Change, Stored
 from .entry import Releases
 
 OF_CHAINCODE = re.compile(r"chaincode( \S+)?: ")  # how a warning of a real chaincode begins
-EMPTY_DIAGNOSTIC = {
+EMPTY_DIAGNOSTIC: dict[str, Any] = {
     **dict.fromkeys(("file", "key", "expected", "hint"), ""),
     "line": 0,
     "value": None,
@@ -45,7 +45,7 @@ def _from_format_0(stored: Stored) -> Stored:
 
 def _from_format_1(stored: Stored) -> Stored:
     """Format 2 has all that the releases up to 1.3.0 added without raising the number."""
-    facts = {"commit": "", "warnings": [], **stored.facts}
+    facts: dict[str, Any] = {"commit": "", "warnings": [], **stored.facts}
     facts["diagnostics"] = _complete_diagnostics(facts)
     if "runs" in facts:
         facts["runs"] = _complete_runs(facts["runs"], stored.releases)

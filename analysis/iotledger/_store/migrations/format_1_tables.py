@@ -45,13 +45,14 @@ ANCHOR_STAGES = {
 }
 
 Cells = Mapping[str, Any]  # by column
+Derive = Callable[[pd.DataFrame, Reading], Cells]
 Runs = list[tuple[int, int]]  # points and runs
 
 
 def list_changes(stored: Stored) -> Sequence[Change]:
     """Return the changes that the releases of a folder's runs need."""
     # Each with the first release that wrote the columns.
-    derivations = [
+    derivations: list[tuple[Release, str, Sequence[str], Sequence[str], Derive]] = [
         (Release.WITH_FIELDS, "events", sentences.FIELDS, ["event", "detail"], _fields),
         (Release.WITH_FIELDS, "resources", ["measured_s"], ["node", "role", "time_s"], _measured),
         (Release.WITH_FIELDS, "transactions", ["attempts", "attempt_s"], ["submit_s"], _attempts),

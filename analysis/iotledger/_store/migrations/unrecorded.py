@@ -50,12 +50,12 @@ def find_runs(folder: Path, is_of_cpp: Callable[[Path], bool]) -> list[tuple[Pat
 def _list_runs(point: Path, is_of_cpp: Callable[[Path], bool]) -> list[tuple[Path, Record]]:
     scenario = point / "scenario.yaml"
     text = scenario.read_text(encoding="utf-8", errors="replace") if scenario.is_file() else ""
-    runs = []
+    runs: list[tuple[Path, Record]] = []
     for folder in point.glob("run*") if text else ():
         number = re.fullmatch("run([0-9]+)", folder.name)
         facts = entry.without_manifest(folder)
         if number and facts and FIRST_TABLE in facts["files"] and is_of_cpp(folder):
             files = {name: size for name, size in facts["files"].items() if name[:-4] in TABLES}
-            known = {"scenario": text, "run": int(number[1]), "profileDigests": {}}
+            known: Record = {"scenario": text, "run": int(number[1]), "profileDigests": {}}
             runs.append((folder, {**facts, **known, "files": files}))
     return sorted(runs, key=lambda run: int(run[1]["run"]))
