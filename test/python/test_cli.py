@@ -310,7 +310,7 @@ def test_points_at_which_nothing_worked_are_a_warning_if_others_did(scenario, ca
 def write_table(path, columns, rows):
     """A merged table with all the columns that runs write, of which few matter."""
     columns = ["point", *columns.split(",")]
-    pandas.DataFrame(rows).reindex(columns=columns).to_csv(path, index=False)
+    pandas.DataFrame(rows).assign(run=1).reindex(columns=columns).to_csv(path, index=False)
 
 
 def test_a_ledger_that_took_nothing_says_why(tmp_path):

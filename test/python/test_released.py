@@ -321,7 +321,7 @@ def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_plac
     assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
 
 
-WITH_STUDIES = pytest.mark.parametrize("stored", marked(["d7b8fd1f", "d1a68f24", "700f59d2", "c84d85d5"]),
+WITH_STUDIES = pytest.mark.parametrize("stored", marked(["d7b8fd1f", "d1a68f24", "700f59d2", "c84d85d5", "59126cc1"]),
                                        indirect=True)  # traces, sensitivity, --json
 
 
@@ -422,7 +422,7 @@ def test_a_fitted_profile_with_or_without_a_format_is_the_start_of_another_fit(s
     assert il.Scenario.load(stored / "sweep.yaml").set("fabric.costs", str(path)).get("fabric.costs") == str(path)
 
 
-WITH_STAGES = pytest.mark.parametrize("stored", marked(["700f59d2", "c84d85d5"]),
+WITH_STAGES = pytest.mark.parametrize("stored", marked(["700f59d2", "c84d85d5", "59126cc1"]),
                                       indirect=True)  # --precision, and two more sweeps
 PRECISION = ["run", "queue.yaml", "--precision", "1%", "--budget", "1.7s"]  # the command that made them
 
@@ -566,7 +566,7 @@ def test_the_cost_tables_of_stored_schemes_are_written_again(stored):
     assert "& 1,696 & 268 " in (stored / "result" / "communication-costs.tex").read_text(encoding="utf-8")
 
 
-WITH_TRIALS = pytest.mark.parametrize("stored", marked(["1502613c"]), indirect=True)  # a capacity, and doubt.json
+WITH_TRIALS = pytest.mark.parametrize("stored", marked(["1502613c", "59126cc1"]), indirect=True)  # a capacity, and doubt.json
 
 
 @WITH_TRIALS
