@@ -18,7 +18,7 @@ from typing import Iterator
 
 PACKAGE = Path("analysis/iotledger")
 CHECKED = (PACKAGE, Path("model"), Path("helper"), Path("bindings"))
-MIGRATIONS = (PACKAGE / "_store/migrations", Path("helper/migrations"))
+MIGRATIONS = (PACKAGE / "_store/migrations", Path("helper/scenario-migration.cc"))
 SUFFIXES = (".py", ".pyi", ".h", ".cc")
 LOADERS = {
     PACKAGE / "_store" / f"{name}.py"

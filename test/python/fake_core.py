@@ -208,8 +208,13 @@ def flat(tree, prefix=""):
 
 
 def schema():
-    """The keys, with the defaults that they had in releases."""
-    return [{"key": key, "released": [text_of(value)]} for key, value in flat(DEFAULTS)]
+    """The keys."""
+    return [{"key": key} for key, _ in flat(DEFAULTS)]
+
+
+def migrate_scenario(yaml, file, version):
+    """No edits: there is only one format."""
+    return [], set()
 
 
 def schema_keys():

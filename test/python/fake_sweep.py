@@ -82,9 +82,8 @@ def run_sweep(folder, text, jobs=2, out="out", keep=False, **options):
     return plan.out
 
 
-def make_older(out, change, written=True):
-    """Makes results those of another build, whose scenarios differ by a change, and perhaps an older one that
-    did not note what was written."""
+def make_older(out, change):
+    """Makes results those of another build, whose scenarios differ by a change."""
     for path in out.rglob("scenario.yaml"):
         scenario = yaml.safe_load(path.read_text(encoding="utf-8"))
         change(scenario)
@@ -93,8 +92,6 @@ def make_older(out, change, written=True):
         facts = json.loads(path.read_text(encoding="utf-8"))
         change(facts["scenario"])
         facts["versions"]["program"] = facts["digest"] = "another build's"
-        if not written:
-            del facts["written"]
         path.write_text(json.dumps(facts), encoding="utf-8")
 
 

@@ -471,7 +471,6 @@ def test_a_replay_has_its_own_recording_and_never_replaces_another(tmp_path, cap
     recording = (tmp_path / "served" / inputs.RECORDING).read_bytes()
     # The recorded broker had the costs of its release, and so answered at other times.
     warnings.filterwarnings("ignore", "serve.recording: the simulation responds differently")
-    warnings.filterwarnings("ignore", ".*mqtt.profile: none is deprecated")  # its default
     il.sweep(tmp_path / "served/scenario.yaml", out=tmp_path / "first")
     monday = (tmp_path / "first").rename(tmp_path / "monday")
     write(tmp_path, {f"{folder}/{inputs.RECORDING}": "tuesday" for folder in ("first", "served")})

@@ -18,8 +18,9 @@ import yaml
 
 import iotledger as il
 from in_process import call
-from iotledger import _core, sweeps
+from iotledger import _core
 from iotledger._base.points import expand, yaml_value
+from iotledger._runs import sweeps
 from iotledger._store import manifest
 from test_sweep_keys import SWEEPABLE, example_of, scenario_with, section_of
 
@@ -42,7 +43,6 @@ FAN_OUT = """\
 network: { fidelity: message }
 traffic: { duration: 1s, publishers: { count: 1, interval: 100ms }, subscribers: { count: 5 } }
 """
-FORMER_COSTS = "packetCost: 14681ns, deliveryCost: 12346ns"  # the defaults up to 1.0.0-3
 KEYS = "keyVerification: { devices: 4, topics: { count: 1, subscribersPerTopic: 1 } }\n"
 RATE = "rateControl: { type: fixed-rate }"
 # For the keys whose examples do not fit the scenario that `scenario_with` gives them.
@@ -134,7 +134,6 @@ def codes_of(scenario):
         OUTAGE + "sweep: { traffic.duration: [1h, 30h], 'faults[0].at': [1s, 20h] }",
         OUTAGE + "sweep: { network.link.profile: [none, lte-m], network.link.rate: [1Mbps] }",
         OUTAGE + "sweep: { traffic.publishers.arrivals: [poisson, bursts] }",
-        OUTAGE + f"mqtt: {{ {FORMER_COSTS} }}\nsweep: {{ mqtt.profile: [none, mosquitto] }}",
         LEDGER + "sweep: { fabric.OrdererType: [etcdraft, BFT] }",
         LEDGER + "sweep: { fabric.OrdererType: [solo, etcdraft], fabric.version: [2.4, 2.5] }",
         LEDGER + "sweep: { fabric.organizations: [2, 60] }",
@@ -252,8 +251,6 @@ def test_a_shipped_scenario_is_stored_as_it_is(path):
     scenario = il.Scenario.load(path)
 
     assert_is_stored_as_it_is(scenario)
-    Path("scenario.yaml").write_text(scenario.to_yaml())
-    assert _core.Code.STORED_SWEEP not in codes_of(il.Scenario.load("scenario.yaml"))
 
 
 @pytest.mark.long
@@ -276,71 +273,79 @@ def as_released(text):
     ).lstrip("\n")
 
 
-def store_as_released(text, folder="a"):
+def store_as_released(text, version="1.1.0"):
     """Write the scenario files of such a release's result, and return that of the sweep."""
     for point in expand(il.Scenario.parse(text).core):
-        Path(folder, point.folder).mkdir(parents=True)
-        Path(folder, point.folder, "scenario.yaml").write_text(point.yaml)
-    Path(folder, "scenario.yaml").write_text(as_released(text))
-    return f"{folder}/scenario.yaml"
+        Path("a", point.folder).mkdir(parents=True)
+        Path("a", point.folder, "scenario.yaml").write_text(without_format(point.yaml))
+    facts = {"points": [], "profileDigests": {}, "versions": {"iot-ledger": version}}
+    Path("a", manifest.NAME).write_text(json.dumps(facts))
+    Path("a/scenario.yaml").write_text(as_released(text))
+    return "a/scenario.yaml"
 
 
-@pytest.mark.parametrize(
-    "text, key",
-    [
-        (BY_QOS, "traffic.publishers.qos"),
-        (BY_HOST, "hosts.device.profile"),
-        (OUTAGE + "sweep: { mqtt.qos: [2] }", "traffic.publishers.qos"),
-    ],
-    ids=["qos", "host", "one value"],
-)
-def test_a_sweep_with_fixed_defaults_warns_and_names_the_files_of_its_points(text, key):
-    path = store_as_released(text)
-
-    scenario = il.Scenario.load(path).set("seed", 2)
-
-    (warning,) = [found for found in scenario.diagnostics if found.code is _core.Code.STORED_SWEEP]
-    assert warning.file == path and key in warning.reason and "are not" in warning.reason
-    assert all(str(file) in warning.hint for file in Path("a").glob("*/scenario.yaml"))
-    assert str(warning) in command("check", path)[1]
-
-
-def test_without_these_files_it_warns_of_what_may_be():
-    Path("copy.yaml").write_text(as_released(BY_QOS))
-
-    assert "may not be those that ran" in il.Scenario.load("copy.yaml").warnings[0]
+def without_format(text):
+    return text.removeprefix(f"format: {manifest.FORMAT}\n")
 
 
 @pytest.mark.parametrize(
     "text",
     [
+        BY_QOS,
+        BY_HOST,
+        OUTAGE + "sweep: { mqtt.qos: [2] }",
+        OUTAGE + "sweep: { network.link.profile: [none, lte-m] }",
         OUTAGE + "sweep: { network.link.delay: [1ms, 9ms] }",
-        OUTAGE + "sweep: { traffic.duration: [1h, 30h] }",
         BY_QOS + "traffic.publishers.qos: 0\ntraffic.subscribers.qos: 0",
         LEDGER + "sweep: { fabric.OrdererType: [etcdraft, BFT] }",
+        LEDGER + "sweep: { fabric.organizations: [2, 60] }",
     ],
-    ids=["independent", "time limit", "written", "not read"],
+    ids=["qos", "host", "one value", "link", "independent", "written", "orderer", "organizations"],
 )
-def test_a_sweep_that_has_its_points_does_not_warn_even_after_an_edit(text):
+def test_a_sweep_with_fixed_defaults_has_its_points_again_even_after_an_edit(text):
     path = Path(store_as_released(text))
     path.write_text(path.read_text().replace("seed: 1", "seed: 2"))
 
-    assert _core.Code.STORED_SWEEP not in codes_of(il.Scenario.load(path))
+    scenario = il.Scenario.load(path)
+
+    assert points_of(scenario) == points_of(il.Scenario.parse(text).set("seed", 2))
+    assert _core.Code.STORED_SWEEP not in codes_of(scenario)
 
 
-def test_a_sweep_of_today_does_not_warn_without_the_files_of_its_points():
-    written = BY_HOST + "hosts: { broker: { profile: x86-server } }"
-    Path("copy.yaml").write_text(il.Scenario.parse(written).to_yaml())
+def test_a_sweep_that_cannot_have_its_points_warns():
+    limited = LEDGER + "workload.maxTxNumber: 5\nsweep: { workload.maxTxNumber: [10, 100] }"
+    path = store_as_released(limited)
 
-    assert _core.Code.STORED_SWEEP not in codes_of(il.Scenario.load("copy.yaml"))
+    scenario = il.Scenario.load(path).set("seed", 2)
+
+    (warning,) = [found for found in scenario.diagnostics if found.code is _core.Code.STORED_SWEEP]
+    assert warning.file == path and "workload.rounds.txNumber" in warning.reason
+    assert str(warning) in command("check", path)[1]
+
+
+def test_a_sweep_that_was_stored_without_the_rules_of_its_gateways_gets_them():
+    text = (
+        "platform:\n  providers: { services: log }\n"
+        "  gateways: { count: 1, topics: { topic: a, service: log } }\nsweep: { seed: [1, 2] }"
+    )
+    path = Path(store_as_released(text, "1.0.0"))
+    stored = yaml.safe_load(path.read_text())
+    del stored["platform"]["gateways"]["topics"]
+    path.write_text(yaml.safe_dump(stored))
+
+    assert points_of(il.Scenario.load(path)) == points_of(il.Scenario.parse(text))
 
 
 def run_as_released(text, is_finished, knows_written=True):
     """Leave in `a` what such a release has left of a sweep."""
     il.sweep(il.Scenario.parse(text), out="a", jobs=1)
+    for path in Path("a").glob("*/scenario.yaml"):
+        path.write_text(without_format(path.read_text()))
     Path("a/scenario.yaml").write_text(as_released(text))
     for path in Path("a").rglob(manifest.NAME):
-        facts = {**json.loads(path.read_text()), "digest": "of an earlier release"}
+        facts = {**json.loads(path.read_text()), "digest": "of an earlier release", "format": 1}
+        facts["versions"] = {"iot-ledger": "1.1.0"} if knows_written else {}
+        del facts["scenario"]["format"]
         if "points" in facts:
             facts["scenario"] = yaml.safe_load(as_released(text))
             facts["files"]["scenario.yaml"] = manifest.secure(Path("a/scenario.yaml"))
@@ -385,48 +390,6 @@ def test_a_sweep_that_fixes_such_a_key_is_another_scenario(is_fixed_first, quick
         il.sweep(il.Scenario.parse(second), out="a")
 
 
-def costs_of(scenario):
-    """The broker's costs in a run, which reads the scenario's resolved text."""
-    stored = il.Scenario.parse(scenario.to_yaml())
-    return [stored.get(f"mqtt.{cost}") for cost in ("packetCost", "deliveryCost", "connectCost")]
-
-
-@pytest.mark.parametrize(
-    "costs", [FORMER_COSTS, "packetCost: 1ms, deliveryCost: 12346ns, connectCost: 1ms"]
-)
-def test_costs_that_had_no_effect_do_not_change_the_profile(costs):
-    scenario = il.Scenario.parse(f"{FAN_OUT}mqtt: {{ profile: mosquitto, {costs} }}")
-
-    assert scenario.to_yaml() == il.Scenario.parse(FAN_OUT).to_yaml()
-    (warning,) = scenario.warnings
-    assert "text:3" in warning and "mqtt.packetCost, mqtt.deliveryCost" in warning
-
-
-@pytest.mark.parametrize("profile", ["", "profile: none, "])
-def test_the_same_costs_apply_where_they_always_did(profile):
-    scenario = il.Scenario.parse(f"{FAN_OUT}mqtt: {{ {profile}{FORMER_COSTS} }}")
-
-    assert costs_of(scenario) == ["14681ns", "12346ns", "0s"]
-
-
-def test_a_cost_that_is_set_today_changes_the_profile():
-    today = il.Scenario.parse(FAN_OUT).get("mqtt.deliveryCost")
-    stored = il.Scenario.parse(f"{FAN_OUT}mqtt: {{ profile: mosquitto, {FORMER_COSTS} }}")
-    written = il.Scenario.parse(f"{FAN_OUT}mqtt: {{ profile: mosquitto, packetCost: 14681ns }}")
-
-    assert costs_of(stored.set("mqtt.packetCost", "1ms")) == ["1ms", today, "0s"]
-    assert costs_of(written) == ["14681ns", today, "0s"]
-
-
-@pytest.mark.parametrize(
-    "line", ["mqtt.profile: none", "sweep: { mqtt.profile: [none, mosquitto] }"]
-)
-def test_the_profile_none_warns_that_it_means_mosquitto(line):
-    assert il.Scenario.parse(FAN_OUT + line).warnings == [
-        "text:3: mqtt.profile: none is deprecated, and now means mosquitto"
-    ]
-
-
 def repeat(folder):
     """Run the commands that the methods of a result give, and return the text of the methods."""
     text, _ = command("report", folder, "--methods")
@@ -465,7 +428,7 @@ traffic: { duration: 5s, publishers: { count: 4, interval: 1s } }
 
 
 @pytest.mark.long
-def test_the_methods_of_a_sweep_with_fixed_defaults_repeat_each_point():
+def test_the_methods_of_a_sweep_with_fixed_defaults_repeat_its_points():
     run_as_released(BY_QOS + "sweep.repetitions: 2", is_finished=True)
 
     repeat("a")
@@ -473,7 +436,7 @@ def test_the_methods_of_a_sweep_with_fixed_defaults_repeat_each_point():
     runs = sorted(Path("a").glob("*/run*"))
     assert len(runs) == 4
     for run in runs:
-        assert tables_in(Path("a-again", run.parent.name, "0001", run.name)) == tables_in(run)
+        assert tables_in(Path("a-again", run.parent.name, run.name)) == tables_in(run)
 
 
 @pytest.mark.long

@@ -20,7 +20,7 @@ from iotledger._base.progress import TimeLeft
 from iotledger._results import merge
 from iotledger._results.result import Result
 from iotledger._runs import sweeps
-from iotledger._store import key_rows, manifest
+from iotledger._store import manifest
 
 pytestmark = pytest.mark.usefixtures("one_fork_server")
 
@@ -255,11 +255,10 @@ def test_results_of_another_scenario_stay_unless_they_may_go(quick, tmp_path, ot
 ONE = "keyVerification: {rounds: 1}\nsweep: {keyVerification.devices: [3]}\n"
 
 
-@pytest.mark.parametrize("written", [True, False])
 @pytest.mark.parametrize("is_finished", [True, False])
-def test_a_sweep_goes_on_though_a_key_is_newer(quick, tmp_path, written, is_finished):
+def test_a_sweep_goes_on_though_a_key_is_newer(quick, tmp_path, is_finished):
     out = run_sweep(tmp_path, ONE)
-    make_older(out, lambda scenario: scenario["keyVerification"].pop("protocol"), written)
+    make_older(out, lambda scenario: scenario["keyVerification"].pop("protocol"))
     if not is_finished:
         (out / manifest.NAME).unlink()
     before = stamps(out)
@@ -272,14 +271,9 @@ def test_a_sweep_goes_on_though_a_key_is_newer(quick, tmp_path, written, is_fini
     assert stamps(out) != before
 
 
-@pytest.mark.parametrize("written", [True, False])
-def test_a_sweep_goes_on_though_a_default_has_changed(quick, fake, tmp_path, monkeypatch, written):
+def test_a_sweep_goes_on_though_a_default_has_changed(quick, tmp_path):
     out = run_sweep(tmp_path, ONE)
-    make_older(out, lambda scenario: scenario["keyVerification"].update(protocol="older"), written)
-    released = [{**row, "released": ["older"]} if row["key"] == "keyVerification.protocol" else row
-                for row in fake.schema()]
-    monkeypatch.setattr(fake, "schema", lambda: released)
-    key_rows.find.cache_clear()
+    make_older(out, lambda scenario: scenario["keyVerification"].update(protocol="older"))
     before = stamps(out)
     change = r"\(keyVerification.protocol: older there, mtp here\)"
     with pytest.warns(UserWarning, match=f"continues with its original defaults {change}"):
@@ -291,7 +285,6 @@ def test_a_sweep_goes_on_though_a_default_has_changed(quick, fake, tmp_path, mon
         run_sweep(tmp_path, ONE)
     assert stamps(out) != before
     assert "protocol: mtp" in (out / "scenario.yaml").read_text(encoding="utf-8")
-    key_rows.find.cache_clear()
 
 
 def test_an_interrupted_sweep_is_one_of_its_scenario_too(quick, tmp_path):

@@ -8,8 +8,6 @@ from concurrent.futures import ThreadPoolExecutor
 import iotledger as il
 import pandas
 import pytest
-import yaml
-from iotledger._store import stored
 
 SCENARIO = """
 name: small
@@ -62,14 +60,3 @@ def test_a_value_that_does_not_fit_is_refused():
         il.sweep(il.Scenario.parse(SCENARIO), {"keyVerification.devices": [3, 1]})
     with pytest.raises(il.ScenarioError, match="device"):
         il.sweep(il.Scenario.parse(SCENARIO), {"keyVerification.device": [3]})
-
-
-def test_a_sweep_that_was_stored_without_the_rules_of_its_gateways_goes_on():
-    here = il.Scenario.parse("platform: {providers: {services: log}, gateways: {count: 1, topics: {topic: a, service: log}}}\n"
-                             "sweep: {seed: [1, 2]}").to_yaml()
-    there = yaml.safe_load(here)
-    del there["platform"]["gateways"]["topics"]
-
-    assert stored.compare(there, None, here) == stored.Difference()
-    del there["sweep"]
-    assert "platform.gateways.topics" in stored.compare(there, None, here).said

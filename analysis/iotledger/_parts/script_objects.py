@@ -76,8 +76,8 @@ class Objects(dict[str, Any]):
         )
 
     def pickle(self) -> tuple[bytes, str, str]:
-        """The objects for another process, a digest that changes with them, and the digest of
-        earlier releases, which also changes with the folder of the script.
+        """The objects for another process, a digest that changes with them, and one that
+        also changes with the folder of the script.
 
         What is written in a script or a notebook travels whole, with the values of the globals that
         it uses. Of what a module has, only the name travels.
@@ -123,5 +123,5 @@ class Objects(dict[str, Any]):
                     f"got one that cannot ({error})"
                 ) from None
         digest = hashlib.sha256(movable.getvalue()).hexdigest()
-        older = hashlib.sha256(steady.getvalue()).hexdigest()
-        return cloudpickle.dumps(dict(self)), digest, older
+        located = hashlib.sha256(steady.getvalue()).hexdigest()
+        return cloudpickle.dumps(dict(self)), digest, located

@@ -36,5 +36,5 @@ def _read_release(task: Task) -> str:
 
 
 def _describe(count: int, release: str) -> str:
-    origin = f"release {release}" if release else "an earlier release"
+    origin = f"release {release}" if release else "an unknown release"
     return f"{count} {noun(count, 'runs')} of {origin}"

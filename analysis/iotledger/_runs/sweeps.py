@@ -184,8 +184,8 @@ def _pack(points: Sequence[Point], given: Mapping[str, Any], inputs: Inputs, out
     def pack(names: tuple[str, ...]) -> Parcel:
         own = script_objects.Objects({name: objects[name] for name in names})
         sources = {file: text for part in own.values() for file, text in own_code.sources_of(part).items()}
-        pickled, digest, older = own.pickle() if names else (b"", "", "")
-        return Parcel(path, names, pickled, digest, tuple(sources.items()), older)
+        pickled, digest, located = own.pickle() if names else (b"", "", "")
+        return Parcel(path, names, pickled, digest, tuple(sources.items()), located)
 
     return {point.number: replace_fields(pack(objects.named_in(point.yaml, [row[1] for row in point.own_parts])),
                                          roots=inputs.roots(out, point.yaml), parts=inputs.parts(point.yaml, UP))
@@ -502,10 +502,3 @@ def locked(out: Path) -> Iterator[None]:
             _remove_leftovers(out)
     finally:
         os.close(handle)
-
-
-def __getattr__(name: str) -> Any:
-    """`sweep` is a deprecated alias of `iotledger.sweep`."""
-    if name != "sweep":
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return sys.modules["iotledger"].sweep

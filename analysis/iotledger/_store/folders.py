@@ -22,6 +22,7 @@ from .._base.traces import Traces
 from . import capacity_table, cpp_results, deletions, manifest, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
 from .mentions import json_text
+from .migrations import scenarios
 from .stored import Difference, Pairs
 
 POINTS = cpp_results.POINTS
@@ -185,7 +186,7 @@ def facts_of(folder: Path) -> dict[str, Any] | None:
         with contextlib.suppress(manifest.ResultError):
             runs.append(manifest.load(path.parent))
     origins = {name: origin for run in runs for name, origin in run.get("origins", {}).items()}
-    if not runs and (folder / "scenario.yaml").is_file():  # 1.1.0 wrote it only after the last stage
+    if not runs and (folder / "scenario.yaml").is_file():
         for path in folder.glob(f"{STAGES}/{POINTS}-x1/{POINTS}/run*/{manifest.NAME}"):
             with contextlib.suppress(manifest.ResultError):
                 runs.append(manifest.load(path.parent))
@@ -193,12 +194,16 @@ def facts_of(folder: Path) -> dict[str, Any] | None:
 
 
 def read_scenario(folder: Path) -> dict[str, Any]:
-    """The resolved scenario that stands in a sweep's folder."""
+    """The resolved scenario that stands in a sweep's folder, in today's format."""
+    path = folder / "scenario.yaml"
     try:
-        scenario = yaml_value((folder / "scenario.yaml").read_text(encoding="utf-8"))
+        scenario = yaml_value(path.read_text(encoding="utf-8"))
     except (OSError, ValueError, yaml.YAMLError):
         return {}
-    return json.loads(json.dumps(scenario)) if isinstance(scenario, dict) else {}
+    if not isinstance(scenario, dict):
+        return {}
+    scenario = json.loads(json.dumps(scenario))
+    return scenario if scenario.get("format") == manifest.FORMAT else scenarios.upgrade_file(scenario, path)
 
 
 def _text(value: Any) -> str:
@@ -235,10 +240,10 @@ def identify_runs(runs: Iterable[Path]) -> set[str]:
 
 def remove_points(folder: Path, planned: Mapping[str, int]) -> None:
     """Removes the runs of a sweep that are not planned. @param planned runs of points, by their folders"""
-    scenarios = list(folder.glob(f"{POINTS}/scenario.yaml"))
-    if scenarios and not planned:
+    files = list(folder.glob(f"{POINTS}/scenario.yaml"))
+    if files and not planned:
         (folder / "scenario.yaml").unlink(missing_ok=True)  # that of the whole sweep
-    for scenario in scenarios:
+    for scenario in files:
         point = scenario.parent
         for run in point.glob("run*"):
             number = run.name.removeprefix("run")

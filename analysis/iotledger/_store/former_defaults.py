@@ -8,12 +8,13 @@ from __future__ import annotations
 import contextlib
 import copy
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Collection, Iterable
+from typing import TYPE_CHECKING, Any, Collection
 
 from .._base.points import ASKING_LINES, expand, yaml_text, yaml_value
 from .._base.scenario_error import ScenarioError
-from . import folders, growth, point_defaults, relocation, stored
+from . import folders, growth, relocation, stored
 from .inputs import STAGES, Inputs
+from .migrations import scenarios
 from .stored import Difference, Pairs
 
 if TYPE_CHECKING:
@@ -34,25 +35,22 @@ def apply(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs
     found = _compare(folder, scenario, inputs)
     if not found.defaults or inputs.would_replace_recording(folder):
         return scenario, {}
-    text = (folder / "scenario.yaml").read_text(encoding="utf-8")
-    text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
-    if stored.read_today(text) is None:
-        return scenario, {}
-    text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(inputs.scenario_yaml))
-    # Each point chooses these for itself, as it did then.
-    varying = _vary_by_point(folder, found.defaults)
-    whole = yaml_value(text)
-    kept = _without(point_defaults.leave_out(whole, None, inputs.scenario_yaml), varying)
+    path = folder / "scenario.yaml"
+    text = relocation.resolve(
+        path.read_text(encoding="utf-8"), folder, inputs.of(inputs.scenario_yaml), {}
+    )
     with contextlib.suppress(ScenarioError):  # a former default does not fit today's changes
+        text = type(scenario).parse(text, str(path)).to_yaml()
+        text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(inputs.scenario_yaml))
         if found.said:
-            kept = _with_changes(kept, yaml_value(inputs.scenario_yaml), found.said)
-        text = text if kept == whole else yaml_text(kept)
-        older = type(scenario).parse(text, str(folder / "scenario.yaml"))
+            today = yaml_value(inputs.scenario_yaml)
+            text = yaml_text(_with_changes(yaml_value(text), today, found.said))
+        older = type(scenario).parse(text, str(path))
         older.set(stored.FORMAT, scenario.get(stored.FORMAT))
         if found.said:
             older.set(f"{SWEEP}.repetitions", str(scenario.repetitions))
         if not found.said or _shares_runs(folder, older):
-            return older, {key: pair for key, pair in found.defaults.items() if key not in varying}
+            return older, found.defaults
     return scenario, {}
 
 
@@ -61,8 +59,14 @@ def _compare(folder: Path, scenario: _core.Scenario, inputs: Inputs) -> Differen
     found = folders.compare(folder, inputs.scenario_yaml, None, inputs)
     if not found.said:
         return found
-    written = (folders.facts_of(folder) or {}).get("written")
-    former, changed = stored.with_former_broker(scenario, written)
+    written = (folders.facts_of(folder) or {}).get("written") or ()
+    said = {*written, *scenario.written, *(axis.key for axis in scenario.axes)}
+    today = stored.settings_in(inputs.scenario_yaml)
+    former, changed = copy.copy(scenario), Pairs()
+    for key, value in scenarios.list_implied_values(today, scenario.written).items():
+        if key not in said:
+            former.set(key, yaml_text(value))
+            changed[key] = (value, today.get(key))
     if not changed:
         return found
     other = folders.compare(folder, former.to_yaml(), None, Inputs(former.to_yaml()))
@@ -91,7 +95,7 @@ def _shares_runs(folder: Path, scenario: _core.Scenario) -> bool:
 
 
 def _apply_from_stages(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs]:
-    """Return what `apply` does, for a study that 1.1.0 left with only the runs of its stages."""
+    """Return what `apply` does, for a study that has only the runs of its stages."""
     if not (folder / STAGES).is_dir():
         return scenario, {}
     first = expand(scenario)[0]
@@ -104,21 +108,3 @@ def _apply_from_stages(folder: Path, scenario: _core.Scenario) -> tuple[_core.Sc
     for key, (there, _) in found.defaults.items():
         older.set(key, yaml_text(there))
     return older, found.defaults
-
-
-def _vary_by_point(folder: Path, keys: Iterable[str]) -> set[str]:
-    """Return those of the dotted keys whose values differ between the points of a stored sweep."""
-    paths = folder.glob(f"{folders.POINTS}/scenario.yaml")
-    points = [dict(stored.flat(folders.read_scenario(path.parent))) for path in paths]
-    return {key for key in keys if any(point.get(key) != points[0].get(key) for point in points)}
-
-
-def _without(tree: Any, keys: Collection[str], prefix: str = "") -> Any:
-    """Return a tree without some dotted keys."""
-    if not isinstance(tree, dict):
-        return tree
-    return {
-        key: _without(value, keys, f"{prefix}{key}.")
-        for key, value in tree.items()
-        if prefix + key not in keys
-    }

@@ -73,7 +73,7 @@ def match(folder: Path, points: Sequence[Point]) -> dict[str, str]:
 def match_runs(
     folder: Path, resolved: Mapping[str, str], inputs: Inputs, known: Collection[str] = ()
 ) -> dict[str, str]:
-    """Return what `match` does, for the points with runs, in whatever words a release stored them.
+    """Return what `match` does, for the points with runs, in whatever words they are stored.
 
     @param resolved, inputs as `is_extended_by` has them
     @param known the stored points to leave out
@@ -102,9 +102,11 @@ def _read_point(point: Path, file_sets: Iterable[relocation.Files]) -> Iterator[
         return
     with contextlib.suppress(ValueError, yaml.YAMLError):  # it is damaged
         origins = manifest.load(runs[0].parent).get("origins", {})
-        text = (point / "scenario.yaml").read_text(encoding="utf-8")
+        path = point / "scenario.yaml"
+        text = path.read_text(encoding="utf-8")
         for files in file_sets:
-            yield read_today(relocation.resolve(text, point.parent, files, origins)) or {}
+            resolved = relocation.resolve(text, point.parent, files, origins)
+            yield read_today(resolved, str(path)) or {}
 
 
 def _identify(settings: Mapping[str, Any]) -> str:

@@ -1,25 +1,21 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Recognizes the files of a stored scenario as those of today's scenario, even in moved folders.
-
-Earlier releases stored absolute paths, and kept no copy but that of the code and of a served
-recording.
-"""
+"""Recognizes the files of a stored scenario as those of today's scenario, even in moved folders."""
 
 from __future__ import annotations
 
 import contextlib
 import os
-import warnings
 from pathlib import Path, PurePath
 from typing import Any, Mapping, Sequence
 
 import yaml
 
-from . import inputs, manifest, mentions, modules
+from . import inputs, manifest, mentions
 from .inputs import RECORDING, RECORDING_KEY, Input
 from .mentions import Kind, Mention, Place
+from .migrations import absolute_paths
 
 Files = Mapping[Place, Input]  # of today's scenario
 
@@ -42,15 +38,14 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
         file = today.get(mention.place)
         name = PurePath(stored).name
         if not (is_copy or os.path.isabs(path)):
-            # Up to 1.1.0, a swept file of collections or indexes was stored as it was written.
+            # A file whose contents a point embeds may be stored by the name that was written.
             if file and mention.kind is Kind.CONTENTS and name == file.source.name:
                 return file.resolved
             return None
         if file and name in (PurePath(file.stored).name, PurePath(file.resolved).name):
             digest = inputs.digest_of(mention.kind, folder / path)
             if is_copy:
-                # Without an origin, no finished run has used the file, or an earlier release has
-                # made the runs.
+                # Without an origin, no finished run says where the file came from.
                 of_stage = file.origin(folder / inputs.STAGES / "stage")  # where `precision` runs
                 has_same_origin = origins.get(stored) in (None, file.origin(folder), of_stage)
             else:
@@ -91,9 +86,8 @@ def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[
 def load(core: Any, path: str, overrides: Sequence[Any] = ()) -> Any:
     """Reads a scenario file, and applies each `_core.Override` before the validation.
 
-    The scenario of an earlier release's result gets the files that the result keeps. The scenario
-    of any result gets the original modules while their copies are the same, because these modules
-    may open data files next to them.
+    The scenario of a result gets the files that the result keeps. It gets the original modules while
+    their copies are the same, because these modules may open data files next to them.
 
     @param core the module `iotledger._core`
     """
@@ -129,29 +123,9 @@ def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | No
             if original := inputs.original_program(mention, folder, origins):
                 return original
         return None
-    if not path.is_absolute():
-        return _original_code(mention, folder, runs) if mention.kind is Kind.CODE else None
-    if mention.key == RECORDING_KEY and path.name == RECORDING and (folder / RECORDING).is_file():
-        return str(folder / RECORDING)
-    if mention.kind is not Kind.CODE and mention.key != RECORDING_KEY:
-        return None
-    for run in runs:
-        facts = manifest.load(run.parent)
-        if digest := facts["profileDigests"].get(str(path)):
-            if inputs.digest_of(mention.kind, path) not in ("", digest):
-                warnings.warn(
-                    f"{path}: is not the recording that {folder} was made from", stacklevel=2
-                )
-            return None
-        if str(path) in facts.get("codeDigests", {}):
-            if manifest.has_code(facts["codeDigests"], ()):
-                return None  # all is as it was, also the data beside the code
-            for first in range(1, len(path.parts)):
-                name = os.path.join(*path.parts[first:])
-                if copy := modules.find(name, [str(run.parent / modules.FOLDER)]):
-                    return f"{copy}:{mention.value.rpartition(':')[2]}"
-            return None
-    return None
+    if path.is_absolute():
+        return absolute_paths.find_kept(mention, folder, runs)
+    return _original_code(mention, folder, runs) if mention.kind is Kind.CODE else None
 
 
 def _original_code(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:

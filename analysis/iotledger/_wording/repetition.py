@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import shlex
 from dataclasses import dataclass
 from pathlib import Path
@@ -36,7 +35,7 @@ class Repetition:
         """Return that of the result in a folder. @param facts its manifest"""
         if UNFINISHED in facts and folder.name == UNFINISHED:
             folder = folder.parent
-        runs = _summarize_runs(folder, tables, facts)
+        runs = facts.get("runs") or [manifest.summarize_run(facts)]
         versions = list(dict.fromkeys(run.get("version", "") for run in runs))
         if not facts.get("hasScenario", True) or _names_objects(facts["scenario"]):
             return cls(versions, [])
@@ -53,22 +52,6 @@ def _names_objects(scenario: Mapping[str, Any]) -> bool:
         mention.kind is mentions.Kind.CODE and mention.value.startswith(("python:", "__main__:"))
         for mention in mentions.find(mentions.json_text(scenario))
     )
-
-
-def _summarize_runs(
-    folder: Path, tables: Tables, facts: Mapping[str, Any]
-) -> Sequence[Mapping[str, Any]]:
-    """Return what `manifest.summarize_run` says of each run, as far as that is known."""
-    listed: list[Mapping[str, Any]] = facts.get("runs", [])
-    if any("version" in run for run in listed):
-        return listed
-    # Only the runs' own manifests say this of a sweep that an earlier release has merged.
-    found: list[Mapping[str, Any]] = []
-    for point in tables.points if listed else ():
-        for run in tables.runs[point.number]:
-            with contextlib.suppress(manifest.ResultError):
-                found.append(manifest.load(folder / point.folder / f"run{run}"))
-    return [manifest.summarize_run(run) for run in found or [facts]]
 
 
 def _list_commands(

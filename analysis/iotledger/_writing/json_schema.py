@@ -52,6 +52,11 @@ FORMS: dict[str, Schema] = {
 }
 PROGRAM: Schema = {"type": "string", "minLength": 1}  # a real chaincode's folder may have any name
 PLUG_IN: Schema = {"type": "string", "pattern": "^.+:[A-Za-z_][A-Za-z0-9_.-]*$"}
+FORMAT = {
+    "description": "The format of a stored scenario. Results write it; a new file needs none.",
+    "type": "integer",
+    "minimum": 1,
+}
 
 
 def text_of(rows: Sequence[Row]) -> str:
@@ -60,12 +65,13 @@ def text_of(rows: Sequence[Row]) -> str:
     @param rows as `_core.schema` has them
     """
     maker = _Maker(rows)
-    head = {
+    head: Schema = {
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "iot-ledger scenario",
         "$comment": "doc/scripts/parameters.py writes this file.",
         **maker.map_of(""),
     }
+    head["properties"]["format"] = FORMAT
     lines = [
         f"  {json.dumps(_anchor(name))}: {json.dumps(maker.define(name))}"
         for name in maker.fields

@@ -1,0 +1,141 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A stored scenario keeps its settings, and no other file is taken for one."""
+
+import shutil
+import tarfile
+from pathlib import Path
+
+import pytest
+import yaml
+
+import iotledger as il
+from iotledger._base.points import expand, yaml_texts
+from iotledger._store import manifest, stored
+
+RELEASED = Path(__file__).resolve().parents[1] / "released"
+LAST = "59126cc1"
+RELEASES = sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz"))
+MANY_DEFAULTS = """\
+crypto: { execution: modelled, profile: x86-server }
+network:
+  fidelity: packet
+  transport: tcp
+  mtu: 1500B
+  link: { delay: 5ms, loss: 0, jitter: 0s, rate: 1Gbps, queue: 1000 }
+  trunk: { delay: 0s, loss: 0, rate: 10Gbps }
+mqtt:
+  { qos: 0, keepAlive: 60s, maxInflightMessages: 20, maxQueuedMessages: 1000, persistence: false,
+    threads: 1, reconnectDelay: 1s, retainAvailable: true }
+results: { format: csv, interval: 1s }
+traffic: { duration: 5s, startSpread: 1s, publishers: { count: 3 } }
+"""
+
+
+@pytest.fixture(autouse=True)
+def in_own_folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def unpack(release):
+    with tarfile.open(RELEASED / release / "stored.tar.xz") as archive:
+        archive.extractall()
+
+
+def broker_of(path):
+    return il.Scenario.load(path).get("mqtt.mosquitto")
+
+
+def default_broker():
+    return il.Scenario.parse("traffic: {}").get("mqtt.mosquitto")
+
+
+def test_a_file_with_many_defaults_has_the_default_broker():
+    Path("scenario.yaml").write_text(MANY_DEFAULTS)
+
+    assert broker_of("scenario.yaml") == default_broker() != "2.0.11"
+
+
+def test_a_file_next_to_other_results_or_folders_is_not_a_stored_one():
+    unpack("4475637")
+    run = next(Path("result").glob("*/run1"))
+    Path("2026-trial").mkdir()
+    for path in (run / "scenario.yaml", "result/own.yaml", "2026-trial/scenario.yaml"):
+        Path(path).write_text(MANY_DEFAULTS)
+    Path("scenario.yaml").write_text(MANY_DEFAULTS)
+
+    for path in (run / "scenario.yaml", "result/own.yaml", "2026-trial/scenario.yaml"):
+        assert broker_of(path) == default_broker(), path
+    assert broker_of("scenario.yaml") == default_broker()
+
+
+def test_a_file_that_replaces_the_scenario_of_a_new_result_is_not_a_stored_one(quick):
+    il.sweep(il.Scenario.parse("traffic: { duration: 1s }"), out="result", jobs=1)
+    paths = [Path("result/scenario.yaml"), Path("result/0001/scenario.yaml")]
+    formats = [yaml.safe_load(path.read_text())["format"] for path in paths]
+
+    paths[0].write_text(MANY_DEFAULTS)
+
+    assert formats == [manifest.FORMAT] * 2 and manifest.load("result")["format"] == manifest.FORMAT
+    assert broker_of(paths[0]) == default_broker()
+
+
+@pytest.mark.parametrize("lost", ["", "manifest.json", "0*"])
+def test_an_old_scenario_is_known_by_any_manifest_of_its_result(lost):
+    unpack("4475637")
+    for path in Path("result").glob(lost) if lost else ():
+        shutil.rmtree(path) if path.is_dir() else path.unlink()
+    Path("own.yaml").write_text("include: result/scenario.yaml\nseed: 2\n")
+
+    paths = ["own.yaml", *Path("result").glob("**/scenario.yaml")]
+
+    assert {broker_of(path) for path in paths} == {"2.0.11"}
+
+
+def test_a_sweep_of_release_1_1_has_the_qos_of_each_point():
+    unpack("700f59d2")
+
+    scenario = il.Scenario.load("qos/scenario.yaml")
+
+    points = [yaml.safe_load(point.yaml) for point in expand(scenario.core)]
+    assert [point["traffic"]["subscribers"]["qos"] for point in points] == [0, 1]
+    assert scenario.warnings == []
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_each_stored_point_keeps_its_settings(release):
+    unpack(release)
+    # These name files, or have today's name for the same thing.
+    renamed = ("profile", "none"), ("identities", "1000000")
+    renamed += tuple((name, "0s") for name in ("endorse", "evaluate", "submit"))
+    paths = [path for path in Path().glob("*/0*/scenario.yaml") if "/tmp/" not in path.read_text()]
+    assert paths or release == "b5a53e74"  # its results name files by absolute paths
+    for path in paths:
+        then = dict(stored.flat(yaml_texts(path.read_text())))
+
+        now = dict(stored.flat(yaml_texts(il.Scenario.load(path).to_yaml())))
+
+        changed = {
+            key: (value, now[key])
+            for key, value in then.items()
+            if isinstance(value, str) and "/" not in value and now.get(key, value) != value
+            if (key.rpartition(".")[2], value) not in renamed
+        }
+        assert changed == {}, path
+
+
+@pytest.mark.long
+def test_a_copy_of_each_scenario_of_the_last_release_means_what_it_did():
+    unpack(LAST)
+    paths = sorted(Path("scenarios").glob("*.yaml"))
+    assert len(paths) > 70
+    for path in paths:
+        copy = il.Scenario.load(path)
+
+        numbered = il.Scenario.parse("format: 1\n" + path.read_text(), str(path))
+
+        assert expand(copy.core) and copy.name == numbered.name
+        then = dict(stored.flat(yaml_texts(path.read_text())))
+        now = dict(stored.flat(yaml_texts(numbered.to_yaml())))
+        assert {key: now.get(key) for key in then} == then, path
