@@ -18,11 +18,16 @@ from typing import Iterator
 
 PACKAGE = Path("analysis/iotledger")
 CHECKED = (PACKAGE, Path("model"), Path("helper"), Path("bindings"))
-MIGRATIONS = (PACKAGE / "_store/migrations", Path("helper/scenario-migration.cc"))
+MIGRATIONS = (
+    PACKAGE / "_store/migrations",
+    Path("helper/scenario-migration.cc"),
+    Path("helper/scenario-migration.h"),
+)
 SUFFIXES = (".py", ".pyi", ".h", ".cc")
 LOADERS = {
     PACKAGE / "_store" / f"{name}.py"
     for name in ("advice_file", "cpp_results", "manifest", "profile_facts", "table_files")
+    + ("folders", "former_defaults", "relocation", "stored")  # these read scenarios
 }
 MODULE = "iotledger._store.migrations"
 

@@ -18,6 +18,7 @@ import warnings
 from typing import Sequence
 
 from ._base import interrupts
+from ._base.formats import NewerFormat
 from ._commands import calibrate, compare, find, report, reproduce, run, sensitivity, serve, trace
 from ._commands import caliper_options, check, explain, explore, helping, init, listing
 from ._commands.arguments import Parser
@@ -53,7 +54,7 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT,
             code = options.command(options)
         sys.stdout.flush()
         return code
-    except BadInput as error:
+    except (BadInput, NewerFormat) as error:
         print(one_line(error), file=sys.stderr)
         return BAD_INPUT
     except SystemExit:  # after --help

@@ -21,7 +21,6 @@ FOLDERS = ("bench", "bindings", "examples", "helper", "model", "test", "utils")
 LEFT_OUT = (
     ROOT / "bench" / "simgrid-round.cc",  # needs SimGrid
     *ROOT.glob("test/fuzz/*.cc"),  # need the headers of clang's libFuzzer
-    *ROOT.glob("test/released/*/*.cc"),  # use the module's deprecated names on purpose
 )
 
 

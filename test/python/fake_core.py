@@ -254,8 +254,8 @@ def run(scenario, number, out_dir, pcap=(), netanim=False, messages=False, expor
         Path(out_dir, "netanim.xml").touch()
     if messages:
         Path(out_dir, "messages.csv").write_text("\n".join(
-            ["run,sent_s,received_s,from,to,topic,message,exchange,detail,bytes",
-             *(f"{number},0.{device}1,0.{device}2,broker,device{device},mtp/keys,keys,,2 keys,99"
+            ["run,sent_s,received_s,from,to,topic,message,exchange,detail,bytes,operation",
+             *(f"{number},0.{device}1,0.{device}2,broker,device{device},mtp/keys,keys,,2 keys,99,register"
                for device in range(1, scenario.data["keyVerification"]["devices"] + 1))]) + "\n",
             encoding="utf-8")
     test = scenario.data["test"]

@@ -44,7 +44,7 @@ def test_each_kind_of_knowledge_is_found_with_its_line(tmp_path):
 def test_the_migrations_their_loaders_and_other_software_pass(tmp_path):
     sources = {
         f"{PACKAGE}/_store/migrations/chain.py": "# Earlier releases, such as 1.3.0 and d7b8fd1f\n",
-        "helper/migrations/defaults.cc": "// The defaults of release 1.3.0\n",
+        "helper/scenario-migration.cc": "// The defaults of release 1.3.0\n",
         f"{PACKAGE}/_store/manifest.py": "from .migrations import chain\n",
         "model/broker.cc": "// mosquitto 2.0.0 refuses it, and earlier releases accept it.\n",
         "model/peer.cc": "// Source: Hyperledger Fabric v2.0.0\n// SmartBFT at commit 62e7161\n",

@@ -106,6 +106,7 @@ def test_cells_with_line_ends_survive_the_merge(tmp_path, monkeypatch, block):
     rows = [["run", "detail"], ["1", 'a "quoted"\nline, and'], ["1", "plain"]]
     with open(folder / "events.csv", "w", newline="", encoding="utf-8") as file:
         csv.writer(file, lineterminator="\n").writerows(rows)
+    (folder / "nodes.csv").write_text("run\n")
     point = points.Point(7, {"key": "x, y"}, "0001", "")
     merge.merge_tables(tmp_path, [(point, folder)])
     with open(tmp_path / "events.csv", newline="", encoding="utf-8") as file:

@@ -17,12 +17,12 @@ from typing import Any, Collection, Iterable, Mapping, Sequence
 
 import yaml
 
-from .._base.points import yaml_text, yaml_value
+from .._base.points import yaml_text
 from .._base.traces import Traces
 from . import capacity_table, cpp_results, deletions, manifest, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
 from .mentions import json_text
-from .migrations import scenarios
+from .migrations.scenarios import parse_scenario as parse_scenario
 from .stored import Difference, Pairs
 
 POINTS = cpp_results.POINTS
@@ -197,13 +197,10 @@ def read_scenario(folder: Path) -> dict[str, Any]:
     """The resolved scenario that stands in a sweep's folder, in today's format."""
     path = folder / "scenario.yaml"
     try:
-        scenario = yaml_value(path.read_text(encoding="utf-8"))
+        scenario = parse_scenario(path.read_text(encoding="utf-8"), path)
+        return json.loads(json.dumps(dict(scenario))) if isinstance(scenario, Mapping) else {}
     except (OSError, ValueError, yaml.YAMLError):
         return {}
-    if not isinstance(scenario, dict):
-        return {}
-    scenario = json.loads(json.dumps(scenario))
-    return scenario if scenario.get("format") == manifest.FORMAT else scenarios.upgrade_file(scenario, path)
 
 
 def _text(value: Any) -> str:

@@ -27,7 +27,7 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
 
 from .._base.files import replacing
-from .._base.formats import NewerFormat
+from .._base.formats import RESULT_FORMAT, NewerFormat
 from .._base.places import VERSION, find_commit
 
 if TYPE_CHECKING:
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from .._core import Diagnostic
 
 NAME = "manifest.json"
-FORMAT = 2  # of a manifest and of the files that it lists; `migrations.chain` has a step from each lower one
+FORMAT = RESULT_FORMAT  # of a manifest and of the files that it lists; `migrations.chain` has a step from each lower one
 STORED_FORMAT = "storedFormat"  # in a manifest that `load` has migrated: the format that its folder has
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
 NOT_SIMULATED = "not-simulated"  # the code of an omission's warning

@@ -21,7 +21,7 @@ from .._base.refusals import Mismatch
 from .._base.scenario_error import ScenarioError
 from . import accuracy, mentions
 from .accuracy import entries, text_of
-from .migrations.profiles import FORMER_NAMES, list_former_contents
+from .migrations.profiles import list_former_contents
 
 if TYPE_CHECKING:
     import yaml
@@ -82,9 +82,8 @@ def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile
     """
     named: dict[tuple[str, str], None] = {}
     for mention in mentions.find(scenario_yaml):
-        value = FORMER_NAMES.get((mention.key, mention.value), mention.value)
-        if mention.kind is mentions.Kind.PROFILE and value != "none":
-            named[mention.key, value] = None
+        if mention.kind is mentions.Kind.PROFILE and mention.value != "none":
+            named[mention.key, mention.value] = None
     if not named:
         return
     from .. import _core

@@ -16,13 +16,13 @@ from typing import Any, Iterable, Iterator, Mapping, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base import sections
 from .._base.described import FAULTS, TABLES
 from .._base.frames import condensed, extended, joined, places, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
 from .._base.text import listed, setting
 from .._figures.marks import Marks
 from .._store import description, manifest, parquet, records, row_digests
+from .._store.folders import parse_scenario
 from .._store.table_files import TableFiles
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
@@ -104,7 +104,8 @@ class Tables:
             path = self._folder_of(point) / "scenario.yaml"
             text = point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")
             is_run = not text and len(self.points) == 1 and (self.folder / "manifest.json").is_file()
-            self._scenarios[number] = (manifest.load(self.folder).get("scenario") if is_run else sections.read(text)) or {}
+            scenario = manifest.load(self.folder).get("scenario") if is_run else parse_scenario(text, path)
+            self._scenarios[number] = scenario or {}
         return self._scenarios[number]
 
     def is_written(self, number: int, key: str) -> bool:

@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, Sequence
 
+from . import scenarios
 from .changes import Change, Stored
 from .entry import Releases
 
@@ -31,7 +32,7 @@ def upgrade(facts: Mapping[str, Any], folder: Path) -> Stored:
         facts: Its manifest, with `format` and `files`.
         folder: Where that lies.
     """
-    stored = Stored(folder, dict(facts), Releases(facts, folder))
+    stored = Stored(folder, scenarios.upgrade(facts, folder), Releases(facts, folder))
     for number, step in enumerate(STEPS[facts["format"] :], facts["format"] + 1):
         stored = step(stored)
         stored = replace(stored, facts={**stored.facts, "format": number})
@@ -49,7 +50,6 @@ def _from_format_1(stored: Stored) -> Stored:
     facts["diagnostics"] = _complete_diagnostics(facts)
     if "runs" in facts:
         facts["runs"] = _complete_runs(facts["runs"], stored.releases)
-    # The scenario is migrated here.
     stored = replace(stored, facts=facts)
     return replace(stored, changes=(*stored.changes, partial(_list_changes_of_format_1, stored)))
 

@@ -13,10 +13,10 @@ from typing import Any, Callable, Mapping, Sequence
 
 import pandas as pd
 
-from ..._base import sections
 from . import description, sentences
 from .changes import Change, DerivedColumns, Reading, Source, Stored, SuppliedRows
 from .entry import Release, locate
+from .scenarios import parse_scenario
 
 RUN = ["point", "run"]
 DESCRIPTIONS = (
@@ -216,7 +216,7 @@ class _Undescribed:
             scenario: Mapping[str, Any] = self._stored.facts["scenario"]
             return scenario
         path = self._locate(point) / "scenario.yaml"
-        return sections.read(path.read_text(encoding="utf-8")) if path.is_file() else {}
+        return parse_scenario(path.read_text(encoding="utf-8"), path) if path.is_file() else {}
 
 
 def _runs_in(rows: pd.DataFrame) -> Runs:

@@ -11,8 +11,6 @@ import re
 ADDED_ROWS = re.compile(rb"(?m)^  ec-p256-multiply:.*\n(?: .*\n)*")
 # The names of the libraries in a shipped host profile's rows.
 ROW_LIBRARIES = re.compile(rb"(?m)^    +library: .*\n|(?<=\], )library: [^,]*, ")
-# Values of keys that name a profile, as stored scenarios may have them.
-FORMER_NAMES = {("mqtt.profile", "none"): "mosquitto"}
 
 
 def list_former_contents(content: bytes) -> list[bytes]:

@@ -7,11 +7,14 @@ from __future__ import annotations
 
 import contextlib
 import copy
+import json
 import re
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, Collection, Mapping, Sequence
 
+from ..._base import sections
+from ..._base.formats import RESULT_FORMAT
 from ..._base.points import yaml_value
 from ..mentions import json_text
 
@@ -31,15 +34,18 @@ def upgrade(facts: Mapping[str, Any], folder: Path) -> dict[str, Any]:
     return {"written": chosen, **facts, "scenario": _apply(facts["scenario"], edits)}
 
 
-def upgrade_file(scenario: Mapping[str, Any], path: Path) -> dict[str, Any]:
+def parse_scenario(text: str, path: Path) -> Mapping[str, Any]:
     """Return what a result's scenario.yaml says in today's format.
 
     Args:
-        scenario: What the file says as it is.
-        path: The file.
+        text: Its contents.
+        path: The file, around which the manifests tell the release.
     """
-    edits, _ = _find_edits.__wrapped__(json_text(scenario), str(path), None)
-    return _apply(scenario, edits)
+    scenario = sections.read(text)
+    if not isinstance(scenario, Mapping) or scenario.get("format") == RESULT_FORMAT:
+        return scenario
+    edits, _ = _find_edits.__wrapped__(json_text(dict(scenario)), str(path), None)
+    return _apply(json.loads(json.dumps(dict(scenario))), edits)
 
 
 @lru_cache(maxsize=16)
