@@ -52,13 +52,6 @@ NodeNames::Get(uint64_t index) const
     return first == 0 ? stem : stem + std::to_string(first + index) + suffix;
 }
 
-bool
-LedgerAccess::operator<(const LedgerAccess& other) const
-{
-    return std::tie(organizations, gateway, peers) <
-           std::tie(other.organizations, other.gateway, other.peers);
-}
-
 std::string
 NameListEntry(const std::string& list, std::size_t place)
 {

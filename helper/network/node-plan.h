@@ -12,6 +12,7 @@
 #include "ns3/section-description.h"
 #include "ns3/work-rhythm.h"
 
+#include <compare>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -55,7 +56,7 @@ struct LedgerAccess
     /// each organization of its devices, too.
     std::map<std::string, std::string> peers{};
 
-    bool operator<(const LedgerAccess& other) const;
+    auto operator<=>(const LedgerAccess&) const = default;
 };
 
 /// The nodes that one place in a scenario asks for. @ingroup iot-ledger

@@ -70,12 +70,6 @@ TelemetryOutages::AddPublisher(const MqttNetwork::Environment& environment)
     m_places.push_back({environment.name, environment.broker});
 }
 
-bool
-TelemetryOutages::Outage::operator<(const Outage& other) const
-{
-    return std::tie(begin, end, kind) < std::tie(other.begin, other.end, other.kind);
-}
-
 std::map<TelemetryOutages::Outage, std::vector<uint32_t>>
 TelemetryOutages::FindOutages(const NodeOutages& outages) const
 {

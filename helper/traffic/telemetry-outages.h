@@ -12,6 +12,7 @@
 #include "ns3/node-outages.h"
 #include "ns3/telemetry-recorder.h"
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -71,7 +72,8 @@ class TelemetryOutages
         Time end; //!< Time::Max(): it lasts
         Kind kind;
 
-        bool operator<(const Outage& other) const;
+        /// The result's type is named, since early releases of ns-3 have no <=> for a Time.
+        std::weak_ordering operator<=>(const Outage&) const = default;
     };
 
     /// Which messages pass which places.

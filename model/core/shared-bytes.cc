@@ -269,11 +269,5 @@ operator==(const SharedBytes& a, const SharedBytes& b)
     return std::all_of(head + common, head + longer.m_headSize, [](uint8_t x) { return x == 0; });
 }
 
-bool
-operator!=(const SharedBytes& a, const SharedBytes& b)
-{
-    return !(a == b);
-}
-
 } // namespace iotledger
 } // namespace ns3

@@ -95,7 +95,6 @@ class SharedBytes
     std::string ToHex() const; //!< two lower-case digits for each byte
 
     friend bool operator==(const SharedBytes& a, const SharedBytes& b);
-    friend bool operator!=(const SharedBytes& a, const SharedBytes& b);
 
   private:
     friend class ByteWriter;

@@ -9,9 +9,9 @@
 
 #include "ns3/shared-bytes.h"
 
+#include <compare>
 #include <cstdint>
 #include <string>
-#include <tuple>
 
 namespace ns3
 {
@@ -54,20 +54,7 @@ struct KeyOwner
         return number == 0 ? "all" : (IsDevice() ? "device" : "topic") + std::to_string(number);
     }
 
-    friend bool operator==(const KeyOwner& a, const KeyOwner& b)
-    {
-        return a.kind == b.kind && a.number == b.number;
-    }
-
-    friend bool operator!=(const KeyOwner& a, const KeyOwner& b)
-    {
-        return !(a == b);
-    }
-
-    friend bool operator<(const KeyOwner& a, const KeyOwner& b)
-    {
-        return std::tie(a.kind, a.number) < std::tie(b.kind, b.number);
-    }
+    auto operator<=>(const KeyOwner&) const = default;
 };
 
 /// A public key and its claimed owner. @ingroup iot-ledger

@@ -26,15 +26,7 @@ struct TreeHead
     uint32_t size{0};                            //!< entries, as many as the highest number
     SharedBytes root;                            //!< 32 B
 
-    friend bool operator==(const TreeHead& a, const TreeHead& b)
-    {
-        return a.kind == b.kind && a.size == b.size && a.root == b.root;
-    }
-
-    friend bool operator!=(const TreeHead& a, const TreeHead& b)
-    {
-        return !(a == b);
-    }
+    bool operator==(const TreeHead&) const = default;
 };
 
 /// @return the bytes that the broker signs: a fixed text, kind:u8 size:u32 root. Because of the

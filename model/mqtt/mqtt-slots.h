@@ -23,15 +23,7 @@ struct MqttSlotId
     uint32_t slot{0};
     uint32_t generation{0};
 
-    bool operator==(const MqttSlotId& other) const
-    {
-        return slot == other.slot && generation == other.generation;
-    }
-
-    bool operator!=(const MqttSlotId& other) const
-    {
-        return !(*this == other);
-    }
+    bool operator==(const MqttSlotId&) const = default;
 };
 
 constexpr MqttSlotId NO_MQTT_SLOT{UINT32_MAX, 0}; //!< identifies nothing @ingroup iot-ledger

@@ -13,7 +13,6 @@
 #include <cctype>
 #include <limits>
 #include <numeric>
-#include <tuple>
 #include <utility>
 
 namespace ns3
@@ -100,24 +99,6 @@ Diagnostic::ToString() const
 {
     return (location.file.empty() ? "" : location.ToString() + ": ") +
            (key.empty() ? "" : QuoteText(key, LONGEST_QUOTE) + ": ") + GetMessage();
-}
-
-bool
-Diagnostic::operator==(const Diagnostic& other) const
-{
-    const auto tie = [](const Diagnostic& one) {
-        return std::tie(one.code,
-                        one.location.file,
-                        one.location.line,
-                        one.key,
-                        one.expected,
-                        one.value,
-                        one.reason,
-                        one.hint,
-                        one.more,
-                        one.isSecret);
-    };
-    return tie(*this) == tie(other);
 }
 
 std::vector<std::string>

@@ -26,6 +26,8 @@ struct ScenarioLocation
     int line{0};      //!< counted from 1; 0: the location has no lines
 
     std::string ToString() const; //!< @return FILE:LINE, or FILE alone
+
+    bool operator==(const ScenarioLocation&) const = default;
 };
 
 enum class DiagnosticCode : uint8_t; // diagnostic-code.h lists the codes
@@ -62,7 +64,7 @@ struct Diagnostic
     /// @return one line: `FILE:LINE: KEY: MESSAGE`. Empty fields are left out.
     std::string ToString() const;
 
-    bool operator==(const Diagnostic& other) const;
+    bool operator==(const Diagnostic&) const = default;
 };
 
 /// @return Diagnostic::ToString of each. @ingroup iot-ledger

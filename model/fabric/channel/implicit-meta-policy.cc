@@ -80,12 +80,6 @@ ImplicitMetaDefinition::ToString() const
     return RULES.at(static_cast<std::size_t>(rule)) + " " + subPolicy;
 }
 
-bool
-operator==(const ImplicitMetaDefinition& a, const ImplicitMetaDefinition& b)
-{
-    return a.rule == b.rule && a.subPolicy == b.subPolicy;
-}
-
 ImplicitMetaPolicy::ImplicitMetaPolicy(ImplicitMetaRule rule,
                                        std::vector<std::shared_ptr<const Policy>> subPolicies)
     : m_subPolicies(std::move(subPolicies)),

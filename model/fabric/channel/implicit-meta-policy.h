@@ -37,9 +37,9 @@ struct ImplicitMetaDefinition
     /// @throws PolicyError
     static ImplicitMetaDefinition Parse(const std::string& text);
     std::string ToString() const;
-};
 
-bool operator==(const ImplicitMetaDefinition& a, const ImplicitMetaDefinition& b);
+    bool operator==(const ImplicitMetaDefinition&) const = default;
+};
 
 /**
  * @ingroup iot-ledger

@@ -19,14 +19,6 @@ namespace iotledger
 {
 
 bool
-operator==(const RaftConsenter& a, const RaftConsenter& b)
-{
-    return a.address.host == b.address.host && a.address.port == b.address.port &&
-           a.clientTlsCertificate == b.clientTlsCertificate &&
-           a.serverTlsCertificate == b.serverTlsCertificate;
-}
-
-bool
 RaftConsenters::Has(const std::string& host) const
 {
     return std::any_of(consenters.begin(), consenters.end(), [&host](const auto& consenter) {

@@ -25,6 +25,8 @@ struct HostPort
 {
     std::string host;
     uint16_t port{0};
+
+    bool operator==(const HostPort&) const = default;
 };
 
 /// An orderer that takes part in Raft. @ingroup iot-ledger
@@ -33,9 +35,9 @@ struct RaftConsenter
     HostPort address;
     SharedBytes clientTlsCertificate; //!< PEM
     SharedBytes serverTlsCertificate; //!< PEM
-};
 
-bool operator==(const RaftConsenter& a, const RaftConsenter& b);
+    bool operator==(const RaftConsenter&) const = default;
+};
 
 /**
  * @ingroup iot-ledger

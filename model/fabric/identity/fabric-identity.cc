@@ -141,11 +141,5 @@ operator==(const FabricIdentity& a, const FabricIdentity& b)
     return a.m_mspId == b.m_mspId && a.m_certificate == b.m_certificate;
 }
 
-bool
-operator!=(const FabricIdentity& a, const FabricIdentity& b)
-{
-    return !(a == b);
-}
-
 } // namespace iotledger
 } // namespace ns3

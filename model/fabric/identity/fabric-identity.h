@@ -55,7 +55,6 @@ class FabricIdentity
 
     /// Whether both are the same certificate under the same MSP.
     friend bool operator==(const FabricIdentity& a, const FabricIdentity& b);
-    friend bool operator!=(const FabricIdentity& a, const FabricIdentity& b);
 
   private:
     FabricIdentity() = default;

@@ -13,8 +13,6 @@
 #include "ns3/fabric-message.h"
 #include "ns3/pem-encoding.h"
 
-#include <tuple>
-
 namespace ns3
 {
 namespace iotledger
@@ -113,19 +111,6 @@ MspDefinition::Decode(const SharedBytes& mspConfig)
         return std::nullopt;
     }
     return definition;
-}
-
-bool
-operator==(const MspDefinition& a, const MspDefinition& b)
-{
-    return std::tie(a.id, a.roots, a.tlsRoots, a.revocationLists) ==
-           std::tie(b.id, b.roots, b.tlsRoots, b.revocationLists);
-}
-
-bool
-operator!=(const MspDefinition& a, const MspDefinition& b)
-{
-    return !(a == b);
 }
 
 } // namespace iotledger

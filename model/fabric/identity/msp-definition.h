@@ -36,10 +36,9 @@ struct MspDefinition
     /// @return an MSPConfig of type FABRIC.
     SharedBytes Encode() const;
     static std::optional<MspDefinition> Decode(const SharedBytes& mspConfig);
-};
 
-bool operator==(const MspDefinition& a, const MspDefinition& b);
-bool operator!=(const MspDefinition& a, const MspDefinition& b);
+    bool operator==(const MspDefinition&) const = default;
+};
 
 } // namespace iotledger
 } // namespace ns3

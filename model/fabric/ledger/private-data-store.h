@@ -11,11 +11,11 @@
 #include "ns3/state-database.h"
 #include "ns3/state-updates.h"
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -31,14 +31,9 @@ struct PrivateDataId
     uint64_t transaction{0}; //!< index in the block
     std::string chaincode;
     std::string collection;
-};
 
-inline bool
-operator<(const PrivateDataId& a, const PrivateDataId& b)
-{
-    return std::tie(a.block, a.transaction, a.chaincode, a.collection) <
-           std::tie(b.block, b.transaction, b.chaincode, b.collection);
-}
+    auto operator<=>(const PrivateDataId&) const = default;
+};
 
 /**
  * @brief The private write sets of a peer's committed blocks, and the list of those that it lacks.

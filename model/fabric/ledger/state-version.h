@@ -25,19 +25,9 @@ struct StateVersion
 {
     uint64_t block{0};
     uint64_t transaction{0}; //!< index in the block
+
+    bool operator==(const StateVersion&) const = default;
 };
-
-inline bool
-operator==(const StateVersion& a, const StateVersion& b)
-{
-    return a.block == b.block && a.transaction == b.transaction;
-}
-
-inline bool
-operator!=(const StateVersion& a, const StateVersion& b)
-{
-    return !(a == b);
-}
 
 /// A value of the world state and the transaction that wrote it.
 struct VersionedValue

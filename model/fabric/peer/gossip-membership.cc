@@ -6,18 +6,10 @@
 
 #include "gossip-membership.h"
 
-#include <tuple>
-
 namespace ns3
 {
 namespace iotledger
 {
-
-bool
-operator<(const GossipTime& a, const GossipTime& b)
-{
-    return std::tie(a.incarnation, a.sequence) < std::tie(b.incarnation, b.sequence);
-}
 
 bool
 GossipMembership::IsNews(const std::string& pkiId, const GossipTime& made) const

@@ -9,6 +9,7 @@
 
 #include "ns3/nstime.h"
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -25,9 +26,9 @@ struct GossipTime
 {
     uint64_t incarnation{0}; //!< when the peer started
     uint64_t sequence{0};    //!< number of the message since then
-};
 
-bool operator<(const GossipTime& a, const GossipTime& b);
+    auto operator<=>(const GossipTime&) const = default;
+};
 
 /**
  * @ingroup iot-ledger

@@ -48,18 +48,6 @@ RaftEntry::GetEncodedSize() const
 }
 
 bool
-operator==(const RaftEntry& a, const RaftEntry& b)
-{
-    return a.type == b.type && a.term == b.term && a.index == b.index && a.data == b.data;
-}
-
-bool
-operator==(const RaftHardState& a, const RaftHardState& b)
-{
-    return a.term == b.term && a.vote == b.vote && a.commit == b.commit;
-}
-
-bool
 RaftSnapshot::IsEmpty() const
 {
     return index == 0;

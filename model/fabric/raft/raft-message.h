@@ -47,7 +47,7 @@ struct RaftEntry
     /// @return the size as a protobuf message without framing, which size limits count [B]
     uint64_t GetEncodedSize() const;
 
-    friend bool operator==(const RaftEntry& a, const RaftEntry& b);
+    bool operator==(const RaftEntry&) const = default;
 };
 
 using RaftEntries = std::vector<RaftEntry>; //!< consecutive entries
@@ -59,7 +59,7 @@ struct RaftHardState
     uint64_t vote{0};   //!< whom it voted for in that term
     uint64_t commit{0}; //!< highest index it knows to be committed
 
-    friend bool operator==(const RaftHardState& a, const RaftHardState& b);
+    bool operator==(const RaftHardState&) const = default;
 };
 
 /// The application's state at an index, which stands for all entries up to it.

@@ -15,12 +15,6 @@ namespace ns3
 namespace iotledger
 {
 
-bool
-operator==(const RaftSoftState& a, const RaftSoftState& b)
-{
-    return a.leader == b.leader && a.role == b.role;
-}
-
 RaftNode::RaftNode(Settings settings, const RaftStorage& storage)
     : m_settings(std::move(settings)),
       m_log(storage, m_settings.maxSizePerMessage)

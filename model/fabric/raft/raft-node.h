@@ -68,7 +68,7 @@ struct RaftSoftState
     uint64_t leader{0}; //!< 0: not known
     RaftRole role{RaftRole::FOLLOWER};
 
-    friend bool operator==(const RaftSoftState& a, const RaftSoftState& b);
+    bool operator==(const RaftSoftState&) const = default;
 };
 
 /**

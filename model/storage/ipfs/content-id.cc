@@ -8,8 +8,6 @@
 
 #include "ns3/byte-io.h"
 
-#include <tuple>
-
 namespace ns3
 {
 namespace iotledger
@@ -123,24 +121,6 @@ ContentId::FromText(std::string_view text)
     }
     const auto id = FromBytes(SharedBytes(std::move(bytes)));
     return id && id->ToText() == text ? id : std::nullopt;
-}
-
-bool
-operator==(const ContentId& a, const ContentId& b)
-{
-    return a.codec == b.codec && a.digest == b.digest;
-}
-
-bool
-operator!=(const ContentId& a, const ContentId& b)
-{
-    return !(a == b);
-}
-
-bool
-operator<(const ContentId& a, const ContentId& b)
-{
-    return std::tie(a.codec, a.digest) < std::tie(b.codec, b.digest);
 }
 
 std::ostream&

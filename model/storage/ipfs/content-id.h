@@ -10,6 +10,7 @@
 #include "ns3/shared-bytes.h"
 
 #include <array>
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <ostream>
@@ -67,11 +68,10 @@ struct ContentId
 
     static std::optional<ContentId> FromBytes(const SharedBytes& bytes);
     static std::optional<ContentId> FromText(std::string_view text);
+
+    auto operator<=>(const ContentId&) const = default;
 };
 
-bool operator==(const ContentId& a, const ContentId& b);
-bool operator!=(const ContentId& a, const ContentId& b);
-bool operator<(const ContentId& a, const ContentId& b);
 std::ostream& operator<<(std::ostream& out, const ContentId& id); //!< as ToText
 
 } // namespace iotledger

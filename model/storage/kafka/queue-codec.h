@@ -11,11 +11,11 @@
 #include "ns3/message-framing.h"
 #include "ns3/shared-bytes.h"
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <type_traits>
 #include <vector>
 
@@ -30,15 +30,7 @@ struct QueuePartitionId
     std::string topic;
     int32_t index{0};
 
-    bool operator<(const QueuePartitionId& other) const
-    {
-        return std::tie(topic, index) < std::tie(other.topic, other.index);
-    }
-
-    bool operator==(const QueuePartitionId& other) const
-    {
-        return topic == other.topic && index == other.index;
-    }
+    auto operator<=>(const QueuePartitionId&) const = default;
 };
 
 /// Something for each of some partitions.
