@@ -137,7 +137,7 @@ GetOption(const std::vector<std::string>& arguments, const std::string& option, 
 {
     for (const auto& argument : arguments)
     {
-        if (argument.rfind(option, 0) == 0)
+        if (argument.starts_with(option))
         {
             return std::stoul(argument.substr(option.size()));
         }

@@ -47,12 +47,6 @@ class LazyNetwork
     std::optional<NetworkDescription> m_network;
 };
 
-bool
-HasPrefix(const std::string& text, std::string_view prefix)
-{
-    return text.compare(0, prefix.size(), prefix) == 0;
-}
-
 /// doc/tcp.rst and doc/trust.rst
 void
 CheckMqtt(const ScenarioPoint& point, const OfferedLoad& load, OmissionList& omissions)
@@ -66,7 +60,7 @@ CheckMqtt(const ScenarioPoint& point, const OfferedLoad& load, OmissionList& omi
     }
     // Whether the payloads of other sections pass the broker, only a run tells.
     const auto getsLargeMessages = [](const auto& nodes) {
-        return HasPrefix(nodes.first, "traffic.subscribers") &&
+        return nodes.first.starts_with("traffic.subscribers") &&
                nodes.second.largestMessage > WEBSOCKET_CHUNK;
     };
     if (point.GetFlag("mqtt.webSocket") &&
@@ -165,18 +159,18 @@ CheckProtocols(const ScenarioPoint& point, OmissionList& omissions)
     {
         for (const auto& filter : group.GetTexts("topics"))
         {
-            if (HasPrefix(filter, OmissionList::LOAD_AVERAGE_TOPICS))
+            if (filter.starts_with(OmissionList::LOAD_AVERAGE_TOPICS))
             {
                 omissions.Add(group, "topics", OmissionList::LOAD_AVERAGES);
             }
         }
     }
     const bool hasMlDsa = point.GetText("network.transport") == "tls" &&
-                          HasPrefix(point.FindText("network.tls.certificate"), "ml-dsa");
+                          point.FindText("network.tls.certificate").starts_with("ml-dsa");
     const bool signs = point.Has("fabric") ||
                        point.FindText("keyVerification.verification.type") == "digest" ||
                        point.FindText("keyVerification.verification.underlying") == "digest";
-    if (signs && (hasMlDsa || HasPrefix(point.FindText("crypto.keyType"), "ml-kem")))
+    if (signs && (hasMlDsa || point.FindText("crypto.keyType").starts_with("ml-kem")))
     {
         omissions.Add(point,
                       hasMlDsa ? "network.tls.certificate" : "crypto.keyType",

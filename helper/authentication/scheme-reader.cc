@@ -184,7 +184,7 @@ class StepReader
     {
         const std::string all = AuthenticationScheme::ALL;
         const std::string text = GetField(m_step, field).text;
-        const bool isGroup = text.rfind(all, 0) == 0;
+        const bool isGroup = text.starts_with(all);
         const std::string party = isGroup ? TrimTerm(text.substr(all.size())) : text;
         if (!IsAmong(party, m_parties))
         {

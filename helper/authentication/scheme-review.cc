@@ -110,7 +110,7 @@ ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
     // To list the steps of TLS with RSA, an authority's keys must be generated, at each point of a
     // sweep. No bundled host comes near the default timeout with them.
     if (settings.chosen == AuthenticationSettings::TLS &&
-        point.GetText("network.tls.certificate").rfind("rsa", 0) == 0 &&
+        point.GetText("network.tls.certificate").starts_with("rsa") &&
         point.GetText(key) == ScenarioSchema::Get(key).GetDefault())
     {
         return;

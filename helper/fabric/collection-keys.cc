@@ -263,12 +263,12 @@ class CollectionReader
 std::string
 ResolvePolicyPath(std::string path, const std::vector<OrganizationSpec>& organizations)
 {
-    path.insert(0, path.rfind('/', 0) == 0 ? "" : "/Channel/");
+    path.insert(0, path.starts_with('/') ? "" : "/Channel/");
     const std::string application = "/Channel/Application/";
     for (const auto& organization : organizations)
     {
         const auto group = application + organization.GetMspId() + "/";
-        if (path.rfind(group, 0) == 0)
+        if (path.starts_with(group))
         {
             return application + organization.name + "/" + path.substr(group.size());
         }

@@ -54,8 +54,7 @@ std::string
 GetName(const std::string& name)
 {
     const std::string suffix = "MSP";
-    const bool hasSuffix = name.size() > suffix.size() &&
-                           name.compare(name.size() - suffix.size(), suffix.size(), suffix) == 0;
+    const bool hasSuffix = name.size() > suffix.size() && name.ends_with(suffix);
     return hasSuffix ? name.substr(0, name.size() - suffix.size()) : name;
 }
 
@@ -67,7 +66,7 @@ GetGuard(std::string guard, const ChannelConfig& config)
     for (const auto& organization : config.organizations)
     {
         const std::string group = application + organization.name + "/";
-        if (guard.compare(0, group.size(), group) == 0)
+        if (guard.starts_with(group))
         {
             return application + GetName(organization.name) + "/" + guard.substr(group.size());
         }

@@ -114,9 +114,10 @@ ConsenterChanges::Attempt()
         change.channel,
         [this, &change](ChannelConfig& config) { Edit(change, config); },
         [this, &change](bool /* isInForce */, const std::string& error) {
-            const bool isJudged = error.find("BAD_REQUEST") == 0 || error.find("FORBIDDEN") == 0;
+            const bool isJudged =
+                error.starts_with("BAD_REQUEST") || error.starts_with("FORBIDDEN");
             // After an election it takes a few ticks until an orderer knows who is alive.
-            const bool isEarly = error.find("BAD_REQUEST: 0 out of ") == 0;
+            const bool isEarly = error.starts_with("BAD_REQUEST: 0 out of ");
             if (isJudged && !isEarly && ++change.refusals == MOST_REFUSALS)
             {
                 End(error);

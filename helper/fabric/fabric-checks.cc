@@ -400,7 +400,7 @@ CheckGateways(const ScenarioValue& gateways, const std::vector<std::string>& nod
 {
     for (const auto& item : gateways.items)
     {
-        if (item.text.compare(0, 4, "peer") != 0 || !IsAmong(item.text, nodes))
+        if (!item.text.starts_with("peer") || !IsAmong(item.text, nodes))
         {
             RefuseValue(item, "workload.gateways", "peers of the organizations");
         }

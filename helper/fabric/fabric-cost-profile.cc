@@ -85,7 +85,7 @@ FabricCostProfile::Load(const std::string& nameOrPath)
 std::string
 FabricCostProfile::NameMeasured(const std::string& version)
 {
-    return version.rfind("2.", 0) == 0 ? "epyc-2-core" : "epyc-2-core-3.1";
+    return version.starts_with("2.") ? "epyc-2-core" : "epyc-2-core-3.1";
 }
 
 FabricCostProfile::FabricCostProfile(const ProfileFile& file)

@@ -859,7 +859,7 @@ FabricNetwork::InstallPeers(const std::vector<SharedBytes>& blocks, Ptr<Transpor
     {
         const auto& participant = m_participants[number];
         auto peer = m_peerFactory.Create<FabricPeer>();
-        const bool isFirst = participant.environment.name.compare(0, 6, "peer1.") == 0;
+        const bool isFirst = participant.environment.name.starts_with("peer1.");
         if (participant.onlyCommits)
         {
             peer->SetAttribute("Gossip", BooleanValue(false));

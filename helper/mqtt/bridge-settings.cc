@@ -154,7 +154,7 @@ BridgeSettings::Check(const ScenarioPoint& scenario)
     {
         bridge.CheckValues();
         if (const auto id = bridge.FindText("localClientId");
-            !id.empty() && id.rfind("broker", 0) != 0 && IsAmong(id, scenario.GetNodeNames()))
+            !id.empty() && !id.starts_with("broker") && IsAmong(id, scenario.GetNodeNames()))
         {
             const auto [fields, name] = bridge.Locate("localClientId");
             fields.Warn(
@@ -314,7 +314,7 @@ BridgeSettings::Configure(MqttBridge& bridge) const
     bridge.topics = ReadRules(); // with those that the layout lacks, as they are unsubscribed
     for (const auto& key : ScenarioSchema::GetKeys())
     {
-        if (key.GetName().rfind(OF_ALL_BRIDGES, 0) != 0 || key.GetAttribute().empty())
+        if (!key.GetName().starts_with(OF_ALL_BRIDGES) || key.GetAttribute().empty())
         {
             continue;
         }

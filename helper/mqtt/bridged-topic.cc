@@ -62,7 +62,7 @@ BridgedTopic::Cross(const Stop& from, std::size_t bridge)
     {
         return;
     }
-    to.isVisible = topic->name.size() > mount.size() && topic->name.rfind(mount, 0) == 0;
+    to.isVisible = topic->name.size() > mount.size() && topic->name.starts_with(mount);
     to.topic = {topic->name.substr(to.isVisible ? mount.size() : 0), topic->qos};
     to.in.set(bridge);
     const uint32_t origin = m_stops.front().broker;

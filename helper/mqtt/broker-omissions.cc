@@ -270,7 +270,7 @@ WatchBrokerOmissions(const ScenarioPoint& scenario,
 
     const auto checkFilter = [&omissions](const std::string& /* client */,
                                           const std::string& filter) {
-        if (filter.rfind(OmissionList::LOAD_AVERAGE_TOPICS, 0) == 0)
+        if (filter.starts_with(OmissionList::LOAD_AVERAGE_TOPICS))
         {
             omissions.Add("", OmissionList::LOAD_AVERAGES);
         }

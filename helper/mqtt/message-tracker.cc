@@ -473,7 +473,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
 
     bool IsMounted(const std::string& topic) const
     {
-        return topic.size() > m_mountPoint.size() && topic.rfind(m_mountPoint, 0) == 0;
+        return topic.size() > m_mountPoint.size() && topic.starts_with(m_mountPoint);
     }
 
     std::string_view Unmount(const std::string& topic) const //!< @return it as clients have it

@@ -41,7 +41,7 @@ FindImplicitOpening(const MosquittoSection& listener)
     for (const auto& option : listener.options)
     {
         const auto& name = option.name;
-        const bool isFlag = name == "require_certificate" || name.rfind("use_", 0) == 0;
+        const bool isFlag = name == "require_certificate" || name.starts_with("use_");
         if (IsAmong(name,
                     {"cafile",
                      "capath",
@@ -83,7 +83,7 @@ IsLocalListener(const MosquittoSection& listener)
     }
     const bool isUnixSocket = GetListenerPort(listener) == "0";
     return isUnixSocket || address == "localhost" || address == "::1" ||
-           address.rfind("127.", 0) == 0 || listener.FindWord("bind_interface") == "lo";
+           address.starts_with("127.") || listener.FindWord("bind_interface") == "lo";
 }
 
 /// Sorts the lines of the files into sections.

@@ -45,8 +45,7 @@ TrimBlanks(const std::string& text)
 bool
 IsPasswordHash(const std::string& text)
 {
-    return text.rfind("$6$", 0) == 0 || text.rfind("$7$", 0) == 0 ||
-           text.rfind("$argon2id$", 0) == 0;
+    return text.starts_with("$6$") || text.starts_with("$7$") || text.starts_with("$argon2id$");
 }
 
 } // namespace
@@ -137,7 +136,7 @@ MosquittoOption::FindFile(const std::string& folder) const
         // The file belongs to this machine's own broker only if the configuration does, too.
         const auto within = written.lexically_normal().lexically_relative(folder);
         const bool isOwn = !within.empty() && *within.begin() != "..";
-        const bool isSystems = text.rfind("/etc/", 0) == 0 && folder.rfind("/etc/", 0) != 0;
+        const bool isSystems = text.starts_with("/etc/") && !folder.starts_with("/etc/");
         if (isOwn || !isSystems)
         {
             candidates.insert(candidates.begin(), written);

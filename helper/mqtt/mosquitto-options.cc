@@ -193,7 +193,7 @@ MosquittoSyntax::Identify(MosquittoOption& option)
     {
         option.name = synonym->second;
     }
-    else if (option.name.rfind("auth_opt_", 0) == 0 || option.name.rfind("plugin_opt_", 0) == 0)
+    else if (option.name.starts_with("auth_opt_") || option.name.starts_with("plugin_opt_"))
     {
         option.name = "plugin_opt_*";
     }

@@ -67,7 +67,7 @@ struct MqttReview
                 continue;
             }
             const auto key = group.set->key.substr(0, group.set->key.find('['));
-            const bool canChoose = key.rfind("traffic.", 0) == 0 || key.rfind("devices.", 0) == 0;
+            const bool canChoose = key.starts_with("traffic.") || key.starts_with("devices.");
             auto reason = group.GetFirstName() + " at the site " + group.site;
             reason += " connects to " + assigned;
             reason += " at the site " + site + ", although its own site has a broker";

@@ -249,7 +249,7 @@ CheckHosts(const std::vector<HostPlacement>& hosts,
     {
         const HostPlacement* host = &FindOnlyHost(hosts, index, node);
         ofAll.insert(host);
-        if (node.rfind("broker", 0) != 0)
+        if (!node.starts_with("broker"))
         {
             ofDevices.insert(host);
         }

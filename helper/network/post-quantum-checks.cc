@@ -34,7 +34,7 @@ IsOfLedger(const ScenarioPoint& point, const std::string& node)
 bool
 IsBrokerNode(const std::string& node)
 {
-    return node.rfind("broker", 0) == 0;
+    return node.starts_with("broker");
 }
 
 /// Refuses @p key if a node that @p needs the time of @p operation has a profile without it.

@@ -274,7 +274,7 @@ GatewayReadings::IsRecipient(const Passage& passage, std::string_view client) co
         return client == mtptopic::ClientId(passage.device);
     }
     const auto share = GatewayLink::GetSharedFilter("");
-    return m_kept.count(client) > 0 || client.substr(0, share.size()) == share;
+    return m_kept.count(client) > 0 || client.starts_with(share);
 }
 
 GatewayReadings::Passage*

@@ -465,7 +465,7 @@ bool
 TopicRule::IsSecured() const
 {
     const auto prefix = sscptopic::Data("");
-    return topic == mtptopic::DATA || topic.compare(0, prefix.size(), prefix) == 0;
+    return topic == mtptopic::DATA || topic.starts_with(prefix);
 }
 
 bool

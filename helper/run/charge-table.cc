@@ -38,7 +38,7 @@ ReadSubstitute(const ProfileValue& row, std::string_view operation)
     const auto source = row.Find("source");
     const auto text = source ? source->value.text : "";
     const auto family = GetOperationFamily(operation);
-    if (text.rfind(scaled, 0) != 0 || text.find(" by the ratio in ") == std::string::npos ||
+    if (!text.starts_with(scaled) || text.find(" by the ratio in ") == std::string::npos ||
         family == "socket")
     {
         return "";

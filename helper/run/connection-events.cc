@@ -193,7 +193,7 @@ ConnectionEvents::RecordDropped(Text node, Account& account)
 {
     if (const uint64_t dropped = std::exchange(account.dropped, 0))
     {
-        const auto* kind = node.rfind("broker", 0) == 0 ? " of a bridge" : " of QoS 0";
+        const auto* kind = node.starts_with("broker") ? " of a bridge" : " of QoS 0";
         m_events.Add(node,
                      "message-dropped",
                      Counted(dropped, "messages") + kind + " without a connection",

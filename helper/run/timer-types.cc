@@ -29,8 +29,7 @@ ListTimerOwners(std::string_view type)
     for (std::size_t at = 0; at < type.size(); ++at)
     {
         const auto follows = [before = type.substr(0, at)](std::string_view scope) {
-            return before.size() >= scope.size() &&
-                   before.substr(before.size() - scope.size()) == scope;
+            return before.ends_with(scope);
         };
         std::size_t length = 0;
         const char* const end = std::from_chars(&type[at], type.data() + type.size(), length).ptr;

@@ -42,7 +42,7 @@ CheckGroupName(const ScenarioEntry& group,
         {
             for (const auto& glob : role.globs)
             {
-                const bool hasStem = group.key.rfind(glob.substr(0, glob.find('*')), 0) == 0;
+                const bool hasStem = group.key.starts_with(glob.substr(0, glob.find('*')));
                 if (hasNodes && (group.key == role.name || hasStem))
                 {
                     refuse("a name that does not begin like the names of other nodes (" + glob +

@@ -244,8 +244,7 @@ CheckGroupKey(const ScenarioValue& scenario,
     for (const auto& section : ScenarioSchema::GetGroups())
     {
         const auto* groups = scenario.FindPath(section);
-        if (groups && groups->kind == ScenarioValue::Kind::LIST &&
-            key.compare(0, section.size() + 1, section + ".") == 0)
+        if (groups && groups->kind == ScenarioValue::Kind::LIST && key.starts_with(section + "."))
         {
             throw ScenarioError(location, key, "a scenario with a single group there", "a list");
         }

@@ -63,9 +63,9 @@ CouldMatch(const std::string& glob, const std::vector<NodeRole>& roles)
     const bool isBeginning = special != std::string::npos;
     const std::string start = glob.substr(0, special);
     const auto fits = [&](const NodeRole& role, const std::string& stem) {
-        if (start.compare(0, stem.size(), stem) != 0 || (isBeginning && start == stem))
+        if (!start.starts_with(stem) || (isBeginning && start == stem))
         {
-            return isBeginning && stem.compare(0, start.size(), start) == 0;
+            return isBeginning && stem.starts_with(start);
         }
         const auto& number = GetNumberPattern(role);
         const auto rest = start.substr(stem.size());

@@ -351,7 +351,7 @@ ScenarioPoint::Print(const ScenarioValue* sweep) const
 {
     auto printed = ScenarioTree::Print();
     auto faults = *printed.Find("faults");
-    const auto namesPosition = [](const auto& axis) { return axis.key.rfind("faults[", 0) == 0; };
+    const auto namesPosition = [](const auto& axis) { return axis.key.starts_with("faults["); };
     if (!sweep || std::none_of(sweep->entries.begin(), sweep->entries.end(), namesPosition))
     {
         std::stable_partition(faults.items.begin(), faults.items.end(), [](const auto& fault) {
@@ -474,7 +474,7 @@ ScenarioPoint::ForEachAttribute(TypeId type,
         return attributes;
     }();
     for (auto next = keys.lower_bound(section);
-         next != keys.end() && next->first.compare(0, section.size(), section) == 0;
+         next != keys.end() && next->first.starts_with(section);
          ++next)
     {
         const auto& [name, key] = *next;

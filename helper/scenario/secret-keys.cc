@@ -127,7 +127,7 @@ std::string
 ToSchemaKey(const std::string& key)
 {
     const std::string prefix = "sweep.";
-    return EmptyBrackets(key.substr(key.rfind(prefix, 0) == 0 ? prefix.size() : 0));
+    return EmptyBrackets(key.substr(key.starts_with(prefix) ? prefix.size() : 0));
 }
 
 /// @return the secret whose list @p key is, or is in; null if there is none.
@@ -137,7 +137,7 @@ FindSecretAround(const std::string& key)
     const auto pattern = ToSchemaKey(key);
     for (const auto& secret : GetSecretKeys())
     {
-        if (IsWithin(pattern, secret.list) || pattern.rfind(secret.list + "[", 0) == 0)
+        if (IsWithin(pattern, secret.list) || pattern.starts_with(secret.list + "["))
         {
             return &secret;
         }
@@ -185,7 +185,7 @@ IsMadeOfFields(const std::string& word)
     const auto simple = SimplifyName(word);
     return std::any_of(fields.begin(), fields.end(), [&](const std::string& field) {
         return Abbreviates(simple, field) ||
-               (simple.rfind(field, 0) == 0 && IsAmong(simple.substr(field.size()), fields));
+               (simple.starts_with(field) && IsAmong(simple.substr(field.size()), fields));
     });
 }
 
@@ -196,7 +196,7 @@ HideValue(Diagnostic& error)
     {
         error.isSecret = true;
         error.value.reset();
-        if (error.hint.rfind("write ", 0) == 0) // another spelling of the value
+        if (error.hint.starts_with("write ")) // another spelling of the value
         {
             error.hint.clear();
         }

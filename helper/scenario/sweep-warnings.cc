@@ -157,7 +157,7 @@ SweepWarnings::NameAxes(const std::vector<Diagnostic>& warnings) const
         const std::size_t before = named.size();
         for (const auto& [key, location] : m_axes)
         {
-            const bool isOfAxis = key == warning.key || key.rfind(warning.key + ".", 0) == 0;
+            const bool isOfAxis = key == warning.key || key.starts_with(warning.key + ".");
             if (isOfAxis && warning.code == DiagnosticCode::NO_EFFECT)
             {
                 named.push_back(warning);
@@ -221,8 +221,7 @@ SweepWarnings::Get() const
             {
                 chosen.push_back(warning);
             }
-            else if (warning.code == DiagnosticCode::NO_EFFECT &&
-                     warning.key.rfind(SWEEP, 0) == 0 &&
+            else if (warning.code == DiagnosticCode::NO_EFFECT && warning.key.starts_with(SWEEP) &&
                      m_axes.count(warning.key.substr(SWEEP.size())) > 0)
             {
                 chosen.push_back(warning);

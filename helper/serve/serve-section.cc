@@ -62,7 +62,7 @@ ReadGuestPorts(ScenarioPoint& point,
             const auto before = ports.size();
             for (const auto& server : point.GetNodeNames())
             {
-                if (server.rfind(role, 0) == 0 && servers.Matches(server))
+                if (server.starts_with(role) && servers.Matches(server))
                 {
                     ports.push_back({protocol, node, server});
                 }

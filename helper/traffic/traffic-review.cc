@@ -78,7 +78,7 @@ class TrafficReview
         std::size_t place = 0; // the groups are in the order of the entries
         for (const auto& nodes : m_network.GetGroups())
         {
-            if (nodes.set->key.rfind(list, 0) != 0)
+            if (!nodes.set->key.starts_with(list))
             {
                 continue;
             }

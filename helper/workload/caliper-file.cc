@@ -355,7 +355,7 @@ CheckCaliperSettings(const std::string& workspace)
     for (const auto& setting : settings)
     {
         keys.push_back(setting.key);
-        hint = setting.key.rfind("fabric.timeout.", 0) == 0 ? "set workload.timeouts" : hint;
+        hint = setting.key.starts_with("fabric.timeout.") ? "set workload.timeouts" : hint;
     }
     return {Diagnostic::Because(DiagnosticCode::IGNORED,
                                 settings.front().location,

@@ -162,7 +162,7 @@ AddIgnoredKeys(const ScenarioValue& value, const std::string& name, ScenarioValu
     {
         const auto key = JoinKey(name, entry.key);
         const auto isWithin = [&key](const std::string& other) {
-            return other.rfind(key + ".", 0) == 0 || other.rfind(key + "[]", 0) == 0;
+            return other.starts_with(key + ".") || other.starts_with(key + "[]");
         };
         const auto isListed = [&key](const ScenarioValue& other) { return other.text == key; };
         if (std::any_of(read.begin(), read.end(), isWithin) || key == "caliper.sutOptions")

@@ -36,7 +36,7 @@ JoinNodeLines(const std::string& printed)
     for (std::string line; std::getline(lines >> std::ws, line);)
     {
         if (line.find("[eval]") == std::string::npos && line.find("node:") == std::string::npos &&
-            line.rfind("KEYBOARD_INTERRUPT", 0) != 0)
+            !line.starts_with("KEYBOARD_INTERRUPT"))
         {
             joined.append(" | ").append(line);
         }

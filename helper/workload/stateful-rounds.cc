@@ -169,8 +169,8 @@ MayTakeKey(const RoundCall& other, const RoundCall& call)
     {
         return false;
     }
-    const auto length = std::min(other.keyPrefix.size(), call.keyPrefix.size());
-    return other.keyPrefix.compare(0, length, call.keyPrefix, 0, length) == 0;
+    return other.keyPrefix.starts_with(call.keyPrefix) ||
+           call.keyPrefix.starts_with(other.keyPrefix);
 }
 
 /// @return whether a call finds nothing that any call has written.

@@ -88,7 +88,7 @@ CheckClients(const OperationSpec& operation,
     {
         for (const auto& client : ArgumentTemplate(text).GetClientNames())
         {
-            if (client.compare(0, 6, "client") != 0 || !IsAmong(client, nodes))
+            if (!client.starts_with("client") || !IsAmong(client, nodes))
             {
                 throw ScenarioError(locations.operation,
                                     locations.operationKey,

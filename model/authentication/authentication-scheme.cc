@@ -28,7 +28,7 @@ std::string
 ReadGroupName(const std::string& written)
 {
     const std::string all = AuthenticationScheme::ALL;
-    return written.rfind(all, 0) == 0 ? written.substr(all.size()) : "";
+    return written.starts_with(all) ? written.substr(all.size()) : "";
 }
 
 /// Removes the word "all" from the steps. @return the first party that had it; empty: none

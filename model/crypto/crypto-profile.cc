@@ -255,7 +255,7 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
             row.library = row.library.empty() ? library : row.library;
         }
     }
-    if (library.rfind("OpenSSL", 0) == 0)
+    if (library.starts_with("OpenSSL"))
     {
         EstimateTlsRemainder(*allRows);
     }

@@ -90,11 +90,7 @@ FindShippedProfiles()
 std::pair<std::string, bool>
 FindFile(const ProfileKind& kind, const std::string& nameOrPath)
 {
-    const std::string suffix = ".yaml";
-    const auto isFile =
-        nameOrPath.size() >= suffix.size() &&
-        nameOrPath.compare(nameOrPath.size() - suffix.size(), suffix.size(), suffix) == 0;
-    if (isFile || nameOrPath.find('/') != std::string::npos)
+    if (nameOrPath.ends_with(".yaml") || nameOrPath.find('/') != std::string::npos)
     {
         return {nameOrPath, false};
     }

@@ -18,7 +18,7 @@ namespace iotledger
 inline bool
 IsKeyTopic(const std::string& topic)
 {
-    return topic.rfind("mtp/", 0) == 0 || topic.rfind("sscp/", 0) == 0;
+    return topic.starts_with("mtp/") || topic.starts_with("sscp/");
 }
 
 } // namespace iotledger

@@ -6,7 +6,6 @@
 
 #include "mtp-topic.h"
 
-#include <algorithm>
 #include <charconv>
 
 namespace ns3
@@ -35,7 +34,7 @@ uint32_t
 GetNumber(const std::string& name, const std::string& prefix)
 {
     uint32_t number = 0;
-    if (name.size() > prefix.size() && std::equal(prefix.begin(), prefix.end(), name.begin()))
+    if (name.size() > prefix.size() && name.starts_with(prefix))
     {
         std::from_chars(name.data() + prefix.size(), name.data() + name.size(), number);
     }

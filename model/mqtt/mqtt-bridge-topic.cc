@@ -39,7 +39,7 @@ SplitWords(std::string_view line)
 std::optional<std::string>
 Rename(const std::string& topic, const std::string& from, const std::string& to)
 {
-    if (topic.compare(0, from.size(), from) != 0)
+    if (!topic.starts_with(from))
     {
         return std::nullopt;
     }
@@ -160,7 +160,7 @@ RemapMqttTopic(const std::vector<MqttBridgeTopic>& rules,
         if ((!from.empty() || !to.empty()) && !IsMarkedAsShared(from + rule.pattern) &&
             IsForwardedBy(rule, isOut, topic))
         {
-            return Rename(topic, topic.rfind(from, 0) == 0 ? from : "", to);
+            return Rename(topic, topic.starts_with(from) ? from : "", to);
         }
     }
     return topic;

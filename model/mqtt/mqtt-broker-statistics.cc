@@ -49,7 +49,7 @@ bool
 MqttSysTopics::IsAbout(std::string_view filter)
 {
     const auto shared = SplitSharedFilter(filter);
-    return (shared ? shared->filter : filter).substr(0, 4) == "$SYS";
+    return (shared ? shared->filter : filter).starts_with("$SYS");
 }
 
 std::vector<MqttPublish>

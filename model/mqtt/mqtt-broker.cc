@@ -1328,9 +1328,9 @@ MqttBroker::MayWrite(const MqttSession& session, const std::string& topic) const
         return true;
     }
     // As in mosquitto, a bridge may say there whether it is connected.
-    const bool isReserved = (std::string_view(topic).substr(0, 4) == "$SYS" &&
-                             !MqttTopicMatches("$SYS/broker/connection/+/state", topic)) ||
-                            IsMarkedAsShared(topic);
+    const bool isReserved =
+        (topic.starts_with("$SYS") && !MqttTopicMatches("$SYS/broker/connection/+/state", topic)) ||
+        IsMarkedAsShared(topic);
     if (m_access && !m_access->MayWrite(session.clientId, session.userName, topic))
     {
         m_restrictedTrace(session.clientId, MqttRestriction::WRITE_DENIED, topic);

@@ -81,7 +81,7 @@ FindMqttRestriction(const MqttConnect& connect,
 {
     const auto& options = limits.options;
     const auto& id = connect.clientId.empty() ? options.autoIdPrefix : connect.clientId;
-    if (id.rfind(options.clientIdPrefix, 0) != 0)
+    if (!id.starts_with(options.clientIdPrefix))
     {
         return MqttRestriction::CLIENT_ID;
     }

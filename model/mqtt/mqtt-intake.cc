@@ -104,7 +104,7 @@ MqttIntake::Admit(MqttConnection& from, MqttPublish& publish, const Inbound& inb
         Refuse(from, publish, MqttReasonCode::NOT_AUTHORIZED);
         return false;
     }
-    if (m_broker.m_deviates && publish.topic.rfind("$CONTROL/", 0) == 0) // for mosquitto's plug-ins
+    if (m_broker.m_deviates && publish.topic.starts_with("$CONTROL/")) // for mosquitto's plug-ins
     {
         Refuse(from, publish, MqttReasonCode::SUCCESS);
         return false;

@@ -50,7 +50,7 @@ MqttRetainedStore::Find(std::string_view filter, Time now)
                                        : prefix.substr(0, prefix.size() - 1);
     std::vector<MqttMessagePtr> found;
     for (auto topic = m_topics.lower_bound(start);
-         topic != m_topics.end() && topic->first.compare(0, start.size(), start) == 0;
+         topic != m_topics.end() && topic->first.starts_with(start);
          ++topic)
     {
         if (MqttTopicMatches(filter, topic->first))
@@ -109,7 +109,7 @@ MqttRetainedStore::PruneLevels(std::string_view topic)
         const std::string prefix = std::string(topic) + '/';
         const auto below = m_ranks.lower_bound(prefix);
         if (m_topics.count(topic) > 0 ||
-            (below != m_ranks.end() && below->first.compare(0, prefix.size(), prefix) == 0))
+            (below != m_ranks.end() && below->first.starts_with(prefix)))
         {
             return;
         }

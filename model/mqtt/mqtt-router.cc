@@ -297,7 +297,7 @@ MqttRouter::Route(const MqttMessagePtr& message,
             continue;
         }
         // As in mosquitto, even if the session may not read it.
-        count += std::string_view(session.clientId).substr(0, counted.size()) == counted ? 1 : 0;
+        count += session.clientId.starts_with(counted) ? 1 : 0;
         if (!m_handlers.mayRead(session, publish.topic))
         {
             MqttCopy::Report(copy, MqttCopy::Step::DENIED);

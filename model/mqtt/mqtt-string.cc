@@ -98,7 +98,7 @@ IsMqttTopicFilter(std::string_view text)
 bool
 IsMarkedAsShared(std::string_view filter)
 {
-    return filter.substr(0, SHARE.size()) == SHARE;
+    return filter.starts_with(SHARE);
 }
 
 std::optional<MqttSharedFilter>

@@ -148,7 +148,7 @@ RequestData::FindStore(const std::string& uri) const
 {
     const auto store = std::find_if(m_stores.begin(), m_stores.end(), [&uri](const auto& own) {
         const auto scheme = own->GetScheme();
-        return uri.compare(0, scheme.size(), scheme) == 0;
+        return uri.starts_with(scheme);
     });
     return store == m_stores.end() ? nullptr : *store;
 }

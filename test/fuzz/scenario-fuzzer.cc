@@ -57,7 +57,7 @@ LLVMFuzzerTestOneInput(const uint8_t* data, std::size_t size)
     {
         const std::string line = error.what();
         NS_ABORT_MSG_IF(line.find('\n') != std::string::npos || line.size() > LONGEST_ERROR ||
-                            line.compare(0, 7, "fuzzer:") != 0 || GetUtf8Prefix(line) < line.size(),
+                            !line.starts_with("fuzzer:") || GetUtf8Prefix(line) < line.size(),
                         "not one line of UTF-8 with its place: " << line);
         return 0;
     }

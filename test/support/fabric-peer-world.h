@@ -278,9 +278,9 @@ class FabricPeerWorld : public ::testing::Test
         environment.crypto = MakeCrypto(m_execution, m_streams, "x86-server");
         m_streams += 10;
         environment.transport = CreateObject<TcpTransport>();
-        const auto role = organization == 3                 ? FabricRole::ORDERER
-                          : name.compare(0, 4, "peer") == 0 ? FabricRole::PEER
-                                                            : FabricRole::CLIENT;
+        const auto role = organization == 3          ? FabricRole::ORDERER
+                          : name.starts_with("peer") ? FabricRole::PEER
+                                                     : FabricRole::CLIENT;
         environment.signer = std::make_shared<FabricSigner>(
             m_organizations[organization]->Issue(name, role, environment.crypto));
         return environment;

@@ -83,7 +83,7 @@ class ScriptedServer
         times.push_back(Simulator::Now());
         for (const auto& [start, answers] : m_answers)
         {
-            if (hex.compare(0, start.size(), start) == 0)
+            if (hex.starts_with(start))
             {
                 for (const auto& answer : answers)
                 {

@@ -56,14 +56,8 @@ SetErrorOf(const std::string& yaml, const std::string& key, const std::string& v
     return "";
 }
 
-inline bool
-StartsWith(const std::string& text, const std::string& start)
-{
-    return text.compare(0, start.size(), start) == 0;
-}
-
 #define EXPECT_ERROR(yaml, start)                                                                  \
-    EXPECT_TRUE(StartsWith(ErrorOf(yaml), start)) << "got: " << ErrorOf(yaml)
+    EXPECT_TRUE(ErrorOf(yaml).starts_with(start)) << "got: " << ErrorOf(yaml)
 
 /// A folder of its own for each test.
 class ScenarioFiles : public ::testing::Test

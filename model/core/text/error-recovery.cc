@@ -114,7 +114,7 @@ ErrorRecovery::IsDoubted(const std::string& key) const
 {
     const auto hasBelow = [this](const std::string& prefix) {
         const auto next = m_doubted.lower_bound(prefix);
-        return next != m_doubted.end() && next->compare(0, prefix.size(), prefix) == 0;
+        return next != m_doubted.end() && next->starts_with(prefix);
     };
     return !m_doubted.empty() && (IsWithinDoubt(key) || hasBelow(key + ".") || hasBelow(key + "["));
 }

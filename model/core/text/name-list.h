@@ -62,8 +62,7 @@ JoinKey(const std::string& map, const std::string& field)
 inline bool
 IsWithin(const std::string& key, const std::string& section)
 {
-    return key.compare(0, section.size(), section) == 0 &&
-           (key.size() == section.size() || key[section.size()] == '.');
+    return key.starts_with(section) && (key.size() == section.size() || key[section.size()] == '.');
 }
 
 } // namespace iotledger

@@ -89,7 +89,7 @@ IsPartOfName(const std::string& part, const std::string& name)
     {
         const bool startsWord = at == 0 || std::isupper(static_cast<unsigned char>(name[at])) ||
                                 !std::isalpha(static_cast<unsigned char>(name[at - 1]));
-        if (startsWord && SimplifyName(name.substr(at, LONGEST)).rfind(wanted, 0) == 0)
+        if (startsWord && SimplifyName(name.substr(at, LONGEST)).starts_with(wanted))
         {
             return true;
         }

@@ -138,8 +138,8 @@ class Lines
     bool IsComment() const
     {
         static const TextPattern spreadsheetError("#(N/A|[A-Z0-9/]+[!?]).*");
-        return m_line.substr(0, 3) == "```" || (!m_line.empty() && m_line[0] == '#' &&
-                                                !spreadsheetError.Matches(std::string(m_line)));
+        return m_line.starts_with("```") || (!m_line.empty() && m_line[0] == '#' &&
+                                             !spreadsheetError.Matches(std::string(m_line)));
     }
 
     std::string_view m_rest;
@@ -235,9 +235,7 @@ FindUnit(std::string_view header)
         const std::string text(written);
         for (const auto& end : {"_" + text, " in " + text, "(" + text + ")", "[" + text + "]"})
         {
-            const bool isAtEnd = name.size() > end.size() &&
-                                 name.compare(name.size() - end.size(), end.size(), end) == 0;
-            if (isAtEnd || name == text || name == end)
+            if (name.ends_with(end) || name == text)
             {
                 return std::llround(quantity::FindUnit(written)->factor * SECOND);
             }

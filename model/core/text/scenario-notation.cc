@@ -52,7 +52,7 @@ RemoveTypesetting(std::string text)
     {
         text = ReplaceSign(text, sign, plain);
     }
-    text = text.rfind("10^", 0) == 0 ? "1x" + text : text;
+    text = text.starts_with("10^") ? "1x" + text : text;
     return ReplaceSign(ReplaceSign(ReplaceSign(text, "x10^", "e"), "x10-", "e-"), "^", "");
 }
 

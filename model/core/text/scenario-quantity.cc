@@ -87,7 +87,7 @@ TakePrefix(std::string_view& text, std::initializer_list<std::string_view> prefi
 {
     for (const auto prefix : prefixes)
     {
-        if (text.substr(0, prefix.size()) == prefix)
+        if (text.starts_with(prefix))
         {
             text.remove_prefix(prefix.size());
             return true;

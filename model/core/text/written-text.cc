@@ -33,7 +33,7 @@ IsBetweenParts(std::string_view before, std::string_view after)
 {
     const bool isQuoted = std::count(before.begin(), before.end(), '"') % 2 == 1 ||
                           std::count(before.begin(), before.end(), '\'') % 2 == 1;
-    const bool isComment = before.substr(0, 1) == "#" || before.find(" #") != before.npos;
+    const bool isComment = before.starts_with("#") || before.find(" #") != before.npos;
     const auto last = before.find_last_not_of(" \t");
     const auto next = after.find_first_not_of(" \t\r");
     return !isQuoted && !isComment &&
@@ -81,8 +81,8 @@ FromUtf16(std::string_view text)
 std::string
 ToUtf8(const std::string& text)
 {
-    const bool isUtf16 = text.compare(0, 2, "\xfe\xff") == 0 || text.compare(0, 2, "\xff\xfe") == 0;
-    const bool hasMark = text.compare(0, 3, "\xef\xbb\xbf") == 0;
+    const bool isUtf16 = text.starts_with("\xfe\xff") || text.starts_with("\xff\xfe");
+    const bool hasMark = text.starts_with("\xef\xbb\xbf");
     std::string result = isUtf16 ? FromUtf16(text) : text.substr(hasMark ? 3 : 0);
     if (result.find('\n') == std::string::npos)
     {

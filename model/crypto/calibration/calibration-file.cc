@@ -38,7 +38,7 @@ DescribeHost()
     for (std::string line; std::getline(file, line);)
     {
         // x86 names the processor; ARM boards name themselves, last.
-        if (line.rfind("model name", 0) == 0 || line.rfind("Model", 0) == 0)
+        if (line.starts_with("model name") || line.starts_with("Model"))
         {
             model = line.substr(std::min(line.size(), line.find(':') + 2));
         }
@@ -195,7 +195,7 @@ CalibrationFile::Extend(const std::string& profile) const
         if (depth == 0 && line.front() != '#')
         {
             text += isWithin ? std::exchange(rows, "") : "";
-            isWithin = line.rfind(heading, 0) == 0;
+            isWithin = line.starts_with(heading);
         }
         if (depth <= 2)
         {

@@ -169,7 +169,7 @@ ReadCaOperation(const HttpMessage& request)
     constexpr std::string_view PREFIX = "/api/v1/";
     const auto [method, target] = SplitRequestLine(request);
     const auto path = target.substr(0, target.find('?'));
-    const std::size_t skipped = path.rfind(PREFIX, 0) == 0 ? PREFIX.size() : 1;
+    const std::size_t skipped = path.starts_with(PREFIX) ? PREFIX.size() : 1;
     return method + " " + path.substr(std::min(skipped, path.size()));
 }
 
@@ -285,7 +285,7 @@ std::optional<EnrollmentCredentials>
 ReadCredentials(const HttpMessage& request)
 {
     const auto field = request.GetField("Authorization");
-    const auto decoded = field.compare(0, BASIC.size(), BASIC) == 0
+    const auto decoded = field.starts_with(BASIC)
                              ? DecodeBase64(std::string_view(field).substr(BASIC.size()))
                              : std::nullopt;
     const auto text = decoded ? decoded->ToString() : "";

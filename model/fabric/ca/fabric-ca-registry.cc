@@ -83,7 +83,7 @@ FabricCaRegistry::MayRegister(const FabricCaRegistration& registrar,
     };
     return IsListed(registrar, "hf.Registrar.Roles", ToString(wanted.type)) &&
            (registrar.affiliation.empty() ||
-            (wanted.affiliation + ".").rfind(registrar.affiliation + ".", 0) == 0) &&
+            (wanted.affiliation + ".").starts_with(registrar.affiliation + ".")) &&
            std::all_of(wanted.attributes.begin(), wanted.attributes.end(), isAllowed);
 }
 

@@ -43,7 +43,7 @@ std::optional<std::string>
 CollectionConfig::FindImplicitOwner(const std::string& name)
 {
     constexpr std::string_view PREFIX = "_implicit_org_";
-    if (name.compare(0, PREFIX.size(), PREFIX) != 0)
+    if (!name.starts_with(PREFIX))
     {
         return std::nullopt;
     }

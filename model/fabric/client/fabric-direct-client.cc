@@ -330,7 +330,7 @@ FabricDirectClient::Learn(const DiscoveryKey& key,
 std::vector<std::string>
 FabricDirectClient::GetEventPeers(const DiscoveredChannel& channel) const
 {
-    if (m_eventStrategy.compare(0, 3, "msp") == 0)
+    if (m_eventStrategy.starts_with("msp"))
     {
         return channel.GetPeers(GetIdentity().GetMspId());
     }

@@ -126,7 +126,7 @@ TakeWeights(std::string_view& text)
         "AAAAAA CEEEEIIII NOOOOO OUUUUY  aaaaaa ceeeeiiii nooooo ouuuuy y";
     while (!text.empty())
     {
-        if (text.substr(0, LAST_COUCH_CHARACTER.size()) == LAST_COUCH_CHARACTER)
+        if (text.starts_with(LAST_COUCH_CHARACTER))
         {
             text.remove_prefix(LAST_COUCH_CHARACTER.size());
             return {static_cast<int>(ranks.size())};

@@ -88,7 +88,7 @@ CouchState::Check(const std::string& key, std::string_view value) const
     {
         for (auto field = document->begin(); field != document->end(); ++field)
         {
-            if (field.key() == "~version" || field.key().compare(0, 1, "_") == 0)
+            if (field.key() == "~version" || field.key().starts_with("_"))
             {
                 return "field [" + field.key() + "] is not valid for the CouchDB state database";
             }

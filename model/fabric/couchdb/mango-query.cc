@@ -172,7 +172,7 @@ std::string
 NameCouchDesign(const std::string& design)
 {
     const std::string prefix = "_design/";
-    return design.compare(0, prefix.size(), prefix) == 0 ? design.substr(prefix.size()) : design;
+    return design.starts_with(prefix) ? design.substr(prefix.size()) : design;
 }
 
 MangoQuery::MangoQuery(const std::string& text)

@@ -272,9 +272,8 @@ MangoSelector::Holds(const CouchJson& value) const
     case Operator::REGEX:
         return value.is_string() && m_pattern(value.get_ref<const std::string&>());
     case Operator::PREFIX:
-        return value.is_string() &&
-               value.get_ref<const std::string&>().rfind(m_argument.get_ref<const std::string&>(),
-                                                         0) == 0;
+        return value.is_string() && value.get_ref<const std::string&>().starts_with(
+                                        m_argument.get_ref<const std::string&>());
     case Operator::ELEMENT:
         return value.is_array() && std::any_of(value.begin(), value.end(), matches);
     case Operator::EVERY_ELEMENT:

@@ -135,7 +135,7 @@ ReadCertificate(const std::string& bytes)
 {
     const ErrorScope errors;
     const BioHandle bio(BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())));
-    if (bytes.compare(0, 5, "-----") == 0)
+    if (bytes.starts_with("-----"))
     {
         return X509Handle(PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr));
     }

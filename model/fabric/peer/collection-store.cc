@@ -124,7 +124,7 @@ CollectionStore::FindEndorsementPolicy(const CollectionConfig& collection) const
     if (!policy.has_signature_policy())
     {
         const auto& path = policy.channel_config_policy_reference();
-        found = m_config.GetPolicies().Find(path.rfind('/', 0) == 0 ? path : "/Channel/" + path);
+        found = m_config.GetPolicies().Find(path.starts_with('/') ? path : "/Channel/" + path);
     }
     else if (auto decoded = SignaturePolicy::Decode(EncodeMessage(policy.signature_policy())))
     {

@@ -96,8 +96,8 @@ SplitVersion(std::string_view text)
 bool
 FitsRange(const std::string& version, const std::string& range)
 {
-    const bool isCaret = range.rfind('^', 0) == 0;
-    const bool isTilde = range.rfind('~', 0) == 0;
+    const bool isCaret = range.starts_with('^');
+    const bool isTilde = range.starts_with('~');
     const auto least = SplitVersion(range.substr(isCaret || isTilde ? 1 : 0));
     const auto own = SplitVersion(version);
     if (least.empty() || own.size() < least.size())
@@ -216,7 +216,7 @@ class ChaincodeBuilder::Package
     {
         const auto needs = GetNeeds();
         const auto isLocal = [](const auto& need) {
-            return need.second.rfind("file:", 0) == 0 || need.second.rfind('.', 0) == 0;
+            return need.second.starts_with("file:") || need.second.starts_with('.');
         };
         const auto scripts = GetScript("preinstall") + GetScript("install") +
                              GetScript("postinstall") + GetScript("prepare");

@@ -75,7 +75,7 @@ FindErrorLine(const std::string& log)
     std::istringstream lines(log);
     for (std::string line; std::getline(lines, line);)
     {
-        if (line.find("Error: ") < line.find(' ') || line.rfind("panic: ", 0) == 0)
+        if (line.find("Error: ") < line.find(' ') || line.starts_with("panic: "))
         {
             found = ShowInLine(line);
         }

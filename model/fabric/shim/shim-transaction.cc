@@ -308,7 +308,7 @@ ShimTransaction::Invoke(const ShimFields& spec)
     }
     const auto response = m_stub.InvokeChaincode(spec.GetMessage(2).GetText(2), arguments);
     if (response.status == ChaincodeResponse::ERROR && response.message.empty() &&
-        response.payload.rfind("INVOKE_CHAINCODE failed: ", 0) == 0)
+        response.payload.starts_with("INVOKE_CHAINCODE failed: "))
     {
         throw ChaincodeError(response.payload); // the peer has refused
     }

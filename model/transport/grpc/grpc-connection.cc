@@ -80,12 +80,6 @@ DescribeFault(const GrpcMessageReader& reader, uint32_t limit)
                 " vs. " + std::to_string(limit) + ")"};
 }
 
-bool
-StartsWith(std::string_view text, std::string_view start)
-{
-    return text.substr(0, start.size()) == start;
-}
-
 } // namespace
 
 GrpcConnection::GrpcConnection(bool isServer, const GrpcSettings& settings, Owner owner)
@@ -645,7 +639,7 @@ GrpcConnection::ReadResponseHeader(GrpcStream& stream,
                                 "unexpected HTTP status code received from server: " +
                                     std::string(value)};
     }
-    else if (name == "content-type" && !StartsWith(value, "application/grpc") &&
+    else if (name == "content-type" && !value.starts_with("application/grpc") &&
              !stream.m_headerFault)
     {
         stream.m_headerFault = {GrpcCode::UNKNOWN,

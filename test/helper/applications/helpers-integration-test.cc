@@ -472,7 +472,7 @@ TEST_P(HelpersWithConfigStore, LoadingTheSavedDefaultsRepeatsTheRun)
     std::ifstream lines(file);
     for (std::string line; std::getline(lines, line);)
     {
-        kept += line.rfind("default ns3::Uan", 0) == 0 ? "" : line + "\n";
+        kept += line.starts_with("default ns3::Uan") ? "" : line + "\n";
     }
     std::ofstream(file) << kept;
 
@@ -725,7 +725,7 @@ TEST(ClassLog, EachApplicationHasAComponentAndItsOwnOrItsClientsTraces)
     for (uint16_t number = 0; number < TypeId::GetRegisteredN(); ++number)
     {
         const TypeId type = TypeId::GetRegistered(number);
-        if (type.GetName().rfind(prefix, 0) == 0 && type.IsChildOf(Application::GetTypeId()))
+        if (type.GetName().starts_with(prefix) && type.IsChildOf(Application::GetTypeId()))
         {
             const auto name = type.GetName().substr(prefix.size());
             ++applications;

@@ -228,21 +228,21 @@ TEST(ScenarioLedger, NamesAreThoseThatFabricTakes)
          std::vector<std::string>{"My Channel!", "A", "2a", "a_b", longest + "a"})
     {
         EXPECT_TRUE(
-            StartsWith(errorOf("channel: " + name), "f.yaml:1: fabric.channel: expected a "))
+            errorOf("channel: " + name).starts_with("f.yaml:1: fabric.channel: expected a "))
             << name;
     }
     EXPECT_NE(errorOf("channels: 2, channel: " + longest), "") << "and its number";
     EXPECT_EQ(errorOf("chaincodeName: a1-b_C"), "");
     for (const std::string name : {"a b", "a--b", "-a", "a_", "lscc"})
     {
-        EXPECT_TRUE(StartsWith(errorOf("chaincodeName: " + name),
-                               "f.yaml:1: fabric.chaincodeName: expected letters"))
+        EXPECT_TRUE(errorOf("chaincodeName: " + name)
+                        .starts_with("f.yaml:1: fabric.chaincodeName: expected letters"))
             << name;
     }
-    EXPECT_TRUE(StartsWith(errorOf("organizations: [{ name: A, msp: A MSP }]"),
-                           "f.yaml:1: fabric.organizations[].msp: expected letters"));
-    EXPECT_TRUE(StartsWith(errorOf("policies: { Channel: { My Readers: ANY Readers } }"),
-                           "f.yaml:1: fabric.policies.Channel: expected policy names of"));
+    EXPECT_TRUE(errorOf("organizations: [{ name: A, msp: A MSP }]")
+                    .starts_with("f.yaml:1: fabric.organizations[].msp: expected letters"));
+    EXPECT_TRUE(errorOf("policies: { Channel: { My Readers: ANY Readers } }")
+                    .starts_with("f.yaml:1: fabric.policies.Channel: expected policy names of"));
 }
 
 TEST(ScenarioLedger, OrganizationsGatewaysAndFaultsNameWhatIsThere)

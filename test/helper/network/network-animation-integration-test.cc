@@ -35,7 +35,7 @@ ReadAttribute(const std::string& path, const std::string& start, const std::stri
     for (std::string line; std::getline(file, line);)
     {
         std::smatch found;
-        if (line.compare(0, start.size(), start) == 0 && std::regex_search(line, found, attribute))
+        if (line.starts_with(start) && std::regex_search(line, found, attribute))
         {
             values.push_back(found[1]);
         }

@@ -70,7 +70,7 @@ mqtt: { reconnectDelay: 10ms, maxPacketSize: 200B }
               "waited for devices to register until keyVerification.operationTimeout of 600s was "
               "over");
     ASSERT_EQ(run.statistics.warnings.size(), 1u);
-    EXPECT_EQ(run.statistics.warnings.front().rfind(awaited.front(), 0), 0u);
+    EXPECT_TRUE(run.statistics.warnings.front().starts_with(awaited.front()));
 }
 
 // The broker's CONNACK takes longer than the keep-alive: the devices give each connection up.

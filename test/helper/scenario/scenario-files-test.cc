@@ -72,7 +72,7 @@ TEST_F(ScenarioFiles, WhateverIsNoFileIsRefusedWhereItIsNamed)
         for (const auto& [place, yaml] : GetNamings())
         {
             const auto error = ErrorOfFile(Write("s.yaml", yaml));
-            EXPECT_TRUE(StartsWith(error, "s.yaml:" + place + ": ")) << error;
+            EXPECT_TRUE(error.starts_with("s.yaml:" + place + ": ")) << error;
             EXPECT_NE(error.find(reason), std::string::npos) << error;
         }
     }
@@ -86,7 +86,7 @@ TEST_F(ScenarioFiles, WhatIsNoTextIsRefused)
         for (const auto& [place, yaml] : GetNamings())
         {
             const auto error = ErrorOfFile(Write("s.yaml", yaml));
-            EXPECT_TRUE(StartsWith(error, "s.yaml:" + place) ||
+            EXPECT_TRUE(error.starts_with("s.yaml:" + place) ||
                         error.find("it:2: invalid YAML, the byte") < 3)
                 << error;
         }

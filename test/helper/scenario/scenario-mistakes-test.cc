@@ -37,7 +37,7 @@ ExpectRefusals(const std::vector<Mistake>& mistakes)
     for (const auto& [yaml, place, words] : mistakes)
     {
         const auto error = ErrorOf(yaml);
-        EXPECT_TRUE(StartsWith(error, "f.yaml:" + place + ": ")) << error;
+        EXPECT_TRUE(error.starts_with("f.yaml:" + place + ": ")) << error;
         EXPECT_NE(error.find(words), std::string::npos) << error;
     }
 }
@@ -177,7 +177,7 @@ TEST(ScenarioMistakes, WhatIsMissingIsMissedInItsSection)
           "3: fabric.BatchSize.PreferredMaxBytes",
           "at most AbsoluteMaxBytes, 1MB"}});
     const auto error = SetErrorOf(DEVICES, "fabric.orderers", "3");
-    EXPECT_TRUE(StartsWith(error, "--set: workload: this section is missing")) << error;
+    EXPECT_TRUE(error.starts_with("--set: workload: this section is missing")) << error;
 }
 
 TEST(ScenarioMistakes, WhatHasNoEffectIsWarnedOfOnce)

@@ -305,9 +305,9 @@ TEST_F(ScenarioFiles, BrokenProfileIsRefusedWhereItIsNamed)
     Write("profiles/broken.yaml", "name: broken\noperations: 7\n");
     const auto path =
         Write("s.yaml", MINIMAL + "hosts:\n  broker: { profile: profiles/broken.yaml }\n");
-    EXPECT_TRUE(StartsWith(ErrorOfFile(path),
-                           "s.yaml:3: hosts.broker.profile: expected a crypto profile that can be "
-                           "read, got 'profiles/broken.yaml' (profiles/broken.yaml:"))
+    EXPECT_TRUE(ErrorOfFile(path).starts_with(
+        "s.yaml:3: hosts.broker.profile: expected a crypto profile that can be "
+        "read, got 'profiles/broken.yaml' (profiles/broken.yaml:"))
         << ErrorOfFile(path);
 }
 

@@ -404,8 +404,8 @@ TEST_F(ScenarioFiles, IncludeGivesWhatTheScenarioDoesNotSay)
 TEST_F(ScenarioFiles, MistakesNameTheFileTheyAreIn)
 {
     Write("base.yaml", "network:\n  mtu: 1\n");
-    EXPECT_TRUE(StartsWith(ErrorOfFile(Write("s.yaml", "include: base.yaml\n" + MINIMAL)),
-                           "base.yaml:2: network.mtu: expected a size"));
+    EXPECT_TRUE(ErrorOfFile(Write("s.yaml", "include: base.yaml\n" + MINIMAL))
+                    .starts_with("base.yaml:2: network.mtu: expected a size"));
     EXPECT_EQ(ErrorOfFile(Write("t.yaml", "name: x\ninclude: none.yaml\n")),
               "t.yaml:2: include: cannot read 'none.yaml' (No such "
               "file or directory)");
@@ -414,7 +414,7 @@ TEST_F(ScenarioFiles, MistakesNameTheFileTheyAreIn)
               "file or directory)");
     EXPECT_EQ(ErrorOfFile(Write("u.yaml", "include: u.yaml\n")),
               "u.yaml:1: include: expected no cycle of included files, got 'u.yaml'");
-    EXPECT_TRUE(StartsWith(ErrorOfFile(Write("v.yaml", "")), "v.yaml:1: the file is empty"));
+    EXPECT_TRUE(ErrorOfFile(Write("v.yaml", "")).starts_with("v.yaml:1: the file is empty"));
     EXPECT_NE(ErrorOfFile(m_folder.string()), "") << "a folder";
 }
 

@@ -147,11 +147,10 @@ TEST(Scenario, SetReplacesAndChecksAtOnce)
     EXPECT_EQ(
         SetErrorOf(MINIMAL, "keyVerification.pairs", "[[1, 5]]"),
         "--set: keyVerification.pairs: expected the number of a device, from 1 to 4, got '5'");
-    EXPECT_TRUE(
-        StartsWith(SetErrorOf(MINIMAL, "faults", "[1, "), "--set: faults: invalid YAML"));
-    EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "name.of", "x"), "--set: name: expected"));
-    EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "include", "x"), "--set: include: expected"));
-    EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "", "x"), "--set: expected"));
+    EXPECT_TRUE(SetErrorOf(MINIMAL, "faults", "[1, ").starts_with("--set: faults: invalid YAML"));
+    EXPECT_TRUE(SetErrorOf(MINIMAL, "name.of", "x").starts_with("--set: name: expected"));
+    EXPECT_TRUE(SetErrorOf(MINIMAL, "include", "x").starts_with("--set: include: expected"));
+    EXPECT_TRUE(SetErrorOf(MINIMAL, "", "x").starts_with("--set: expected"));
 }
 
 TEST(Scenario, SettingASweptKeyEndsItsSweep)
@@ -174,6 +173,6 @@ TEST(Scenario, SettingASweptKeyEndsItsSweep)
     ASSERT_EQ(scenario.GetAxes().size(), 1u);
     EXPECT_EQ(scenario.GetAxes()[0].values, (std::vector<std::string>{"4", "5"}));
     EXPECT_EQ(scenario.GetRepetitions(), 3u);
-    EXPECT_TRUE(StartsWith(SetErrorOf(swept, "sweep.keyVerification.devices", "[1]"),
-                           "--set: keyVerification.devices: expected a whole number"));
+    EXPECT_TRUE(SetErrorOf(swept, "sweep.keyVerification.devices", "[1]")
+                    .starts_with("--set: keyVerification.devices: expected a whole number"));
 }

@@ -148,7 +148,7 @@ TEST(Traffic, DoesNotWaitForNodesThatTheBrokerRefuses)
                                    "mqtt: { " +
                                    mqtt + " }\n");
         ASSERT_FALSE(run.statistics.warnings.empty()) << mqtt;
-        EXPECT_EQ(run.statistics.warnings.front().rfind("goes on without ", 0), 0U);
+        EXPECT_TRUE(run.statistics.warnings.front().starts_with("goes on without "));
         EXPECT_EQ(CountLost(run.GetRows("telemetry.csv")), 1U);
         EXPECT_LT(std::stod(run.GetRows("events.csv").back().at("time_s")), 60);
     }

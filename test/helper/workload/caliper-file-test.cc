@@ -515,14 +515,12 @@ TEST(InlineRounds, RefuseWhatTheirControllerDoesNotRead)
               "BIN_BE, BIN_LE, got 'XML'");
     for (const std::string path : {".", "..", "a/", "/", "a/..", "\"a\\0b\"", "\"a\\nb\""})
     {
-        EXPECT_EQ(
-            refusalOf("    type: record-rate\n    opts:\n      rateController: { type: "
-                      "fixed-rate }\n      pathTemplate: " +
-                      path + "\n")
-                .rfind("s.yaml:8: workload.rounds[].rateControl.opts.pathTemplate: expected a "
-                       "path that ends in the name of a file",
-                       0),
-            0u)
+        EXPECT_TRUE(refusalOf("    type: record-rate\n    opts:\n      rateController: { type: "
+                              "fixed-rate }\n      pathTemplate: " +
+                              path + "\n")
+                        .starts_with(
+                            "s.yaml:8: workload.rounds[].rateControl.opts.pathTemplate: expected a "
+                            "path that ends in the name of a file"))
             << path;
     }
 }

@@ -88,7 +88,7 @@ GetRefusal(const std::string& before, const std::string& after)
     catch (const std::invalid_argument& error)
     {
         const std::string message = error.what();
-        EXPECT_EQ(message.rfind(path + ":", 0), 0U) << message;
+        EXPECT_TRUE(message.starts_with(path + ":")) << message;
         return message.substr(path.size() + 1);
     }
     return "accepted";

@@ -70,7 +70,7 @@ GetRefusal(const std::string& before, const std::string& after)
     catch (const std::invalid_argument& error)
     {
         const std::string message = error.what();
-        EXPECT_EQ(message.rfind(path + ":", 0), 0u) << message;
+        EXPECT_TRUE(message.starts_with(path + ":")) << message;
         return message.substr(path.size() + 1);
     }
     return "accepted";
@@ -108,7 +108,7 @@ TEST(MqttBrokerProfile, ShippedProfileIsNearPublishedFigures)
     const auto profile = MqttBrokerProfile::Read("mosquitto");
 
     EXPECT_EQ(profile.GetName(), "mosquitto");
-    EXPECT_EQ(profile.GetBroker().rfind("mosquitto 2.", 0), 0u) << profile.GetBroker();
+    EXPECT_TRUE(profile.GetBroker().starts_with("mosquitto 2.")) << profile.GetBroker();
     for (const auto load : {Load::BUSY, Load::ISOLATED})
     {
         const Time delivery = profile.GetDeliveryCost(load, 1);

@@ -352,7 +352,7 @@ TEST_P(PartialBlocks, ComeEveryTimeoutAmidFullOnes)
     for (const auto& [at, batch] : m_cuts)
     {
         const auto count = static_cast<uint32_t>(std::count(batch.begin(), batch.end(), '+')) + 1;
-        if (batch.rfind("bytes", 0) == 0)
+        if (batch.starts_with("bytes"))
         {
             ASSERT_EQ(count, full);
         }

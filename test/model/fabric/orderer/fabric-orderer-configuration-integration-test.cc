@@ -138,7 +138,7 @@ TEST_F(FabricOrdererTest, AConfigurationMustNotBeLargerThanAMessageThoughItsUpda
     ASSERT_EQ(m_outcomes.size(), 1);
     EXPECT_EQ(m_outcomes[0].status, BAD_REQUEST);
     const std::string start = "message payload is ";
-    ASSERT_EQ(m_outcomes[0].info.compare(0, start.size(), start), 0) << m_outcomes[0].info;
+    ASSERT_TRUE(m_outcomes[0].info.starts_with(start)) << m_outcomes[0].info;
     EXPECT_GT(std::stoul(m_outcomes[0].info.substr(start.size())),
               m_orderers[0]->GetBlock("ch", 0).GetSize()); // the configuration's, with its update
     EXPECT_EQ(m_orderers[0]->GetHeight("ch"), 1);
