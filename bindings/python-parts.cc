@@ -263,7 +263,7 @@ class PythonVerification : public VerificationStrategy
     std::vector<uint32_t> ListOthers() const
     {
         auto devices = m_parts.keys->GetStore(KeyOwner::Kind::DEVICE).GetOwners();
-        devices.erase(std::remove(devices.begin(), devices.end(), m_parts.number), devices.end());
+        std::erase(devices, m_parts.number);
         return devices;
     }
 

@@ -263,7 +263,7 @@ FindSimulatedDifferences(const ScenarioValue& one, const ScenarioValue& other)
     const auto isRemark = [](const KeyPath& place) {
         return NameKeyPath(place) == "mqtt.notSimulated"; // the sweep lists those of all points
     };
-    places.erase(std::remove_if(places.begin(), places.end(), isRemark), places.end());
+    std::erase_if(places, isRemark);
     return places;
 }
 

@@ -115,7 +115,7 @@ ReadDevice(ScenarioPoint& point, const AuthenticationSettings& settings)
     {
         const auto& parties = entry.second.GetParties();
         const auto isAbsent = [&parties](const auto& party) { return !IsAmong(party, parties); };
-        common.erase(std::remove_if(common.begin(), common.end(), isAbsent), common.end());
+        std::erase_if(common, isAbsent);
         starters.insert(parties.front());
     }
     return ReadParty(point,
@@ -129,7 +129,7 @@ std::string
 ReadTlsServer(ScenarioPoint& point, const AuthenticationSettings& settings)
 {
     const auto withoutDevice = [&settings](std::vector<std::string> parties) {
-        parties.erase(std::remove(parties.begin(), parties.end(), settings.device), parties.end());
+        std::erase(parties, settings.device);
         return parties;
     };
     const auto reached =

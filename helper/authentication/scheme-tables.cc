@@ -309,7 +309,7 @@ ListChosenSteps(const ScenarioPoint& point)
     }
     auto& steps = tables.steps;
     const auto isResumed = [](const SchemeStepRow& step) { return !step.resumes.empty(); };
-    steps.erase(std::remove_if(steps.begin(), steps.end(), isResumed), steps.end());
+    std::erase_if(steps, isResumed);
     return std::move(steps);
 }
 

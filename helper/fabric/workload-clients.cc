@@ -85,14 +85,12 @@ FindCaliperGateways(const ScenarioPoint& point, const LedgerSettings& ledger)
     std::vector<std::string> gateways;
     for (const auto& organization : ledger.organizations)
     {
-        const auto own =
-            std::remove_if(channels.begin(), channels.end(), [&organization](const auto& channel) {
-                return organization.IsMember(channel);
-            });
-        if (gateways.empty() || own != channels.end() || callers.count(&organization) > 0)
+        const auto own = std::erase_if(channels, [&organization](const auto& channel) {
+            return organization.IsMember(channel);
+        });
+        if (gateways.empty() || own > 0 || callers.count(&organization) > 0)
         {
             gateways.push_back(organization.GetNodeName(1));
-            channels.erase(own, channels.end());
         }
     }
     return gateways;

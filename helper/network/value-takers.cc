@@ -33,7 +33,7 @@ KeepTakers(ValueTakers::Nodes& nodes, const std::function<bool(const NodeDescrip
 {
     const bool hadNodes = !nodes.empty();
     const auto fails = [&takes](const NodeDescription* group) { return !takes(*group); };
-    nodes.erase(std::remove_if(nodes.begin(), nodes.end(), fails), nodes.end());
+    std::erase_if(nodes, fails);
     return hadNodes && nodes.empty();
 }
 

@@ -99,7 +99,7 @@ class FaultVictims
         }
         auto victims = targets.Match(fault.node);
         const auto isImmune = [this](const auto& node) { return !m_nodes.Matches(node); };
-        victims.erase(std::remove_if(victims.begin(), victims.end(), isImmune), victims.end());
+        std::erase_if(victims, isImmune);
         if (victims.empty())
         {
             throw ScenarioError(DiagnosticCode::UNKNOWN_NODE,

@@ -107,8 +107,7 @@ ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
         const auto parameters = use.key.substr(0, use.key.rfind('.') + 1) + "parameters";
         return recovery.IsDoubted(use.key) || recovery.IsDoubted(parameters);
     };
-    m_ownParts.erase(std::remove_if(m_ownParts.begin(), m_ownParts.end(), isDoubted),
-                     m_ownParts.end());
+    std::erase_if(m_ownParts, isDoubted);
     ErrorList alone;
     (errors ? *errors : alone).Add(recovery);
     alone.ThrowIfAny();

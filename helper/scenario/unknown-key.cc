@@ -96,7 +96,7 @@ SuggestKey(const std::string& section, const std::string& word, const ScenarioPa
     {
         return "";
     }
-    fields.erase(std::remove(fields.begin(), fields.end(), "*"), fields.end());
+    std::erase(fields, "*");
     if (IsAmong(word, fields)) // the key is known, but an entry takes no dotted keys
     {
         const auto map = section.substr(section.rfind('.') + 1);

@@ -127,8 +127,7 @@ std::vector<Ptr<Transport>>
 GuestListener::GetTransports() const
 {
     std::vector<Ptr<Transport>> transports{m_own, m_guests};
-    transports.erase(std::remove(transports.begin(), transports.end(), Ptr<Transport>()),
-                     transports.end());
+    std::erase(transports, Ptr<Transport>());
     return transports;
 }
 

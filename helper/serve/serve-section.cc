@@ -196,8 +196,7 @@ class ServeSection : public Section
         }
         point.Attempt({}, [&] {
             auto wrong = point.GetTexts("serve.origins");
-            wrong.erase(std::remove_if(wrong.begin(), wrong.end(), GuestOrigins::CanBeListed),
-                        wrong.end());
+            std::erase_if(wrong, GuestOrigins::CanBeListed);
             point.RefuseEach(
                 "serve.origins",
                 "origins without a path such as https://example.com:8443, 'null' or '*'",

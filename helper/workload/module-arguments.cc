@@ -46,7 +46,7 @@ FindPlainValue(std::string text)
     {
         return "";
     }
-    text.erase(std::remove(text.begin(), text.end(), '_'), text.end());
+    std::erase(text, '_');
     if (based.Matches(text))
     {
         const auto letter = text.find_first_of("box");

@@ -205,10 +205,7 @@ CoreScheduler::Activate(RunQueue& queue)
 RunQueue*
 CoreScheduler::Choose()
 {
-    m_active.erase(std::remove_if(m_active.begin(),
-                                  m_active.end(),
-                                  [](const RunQueue* queue) { return queue->IsIdle(); }),
-                   m_active.end());
+    std::erase_if(m_active, [](const RunQueue* queue) { return queue->IsIdle(); });
     const auto comesBefore = [this](RunQueue& a, RunQueue& b) {
         return m_settings.fair ? a.virtualTime < b.virtualTime
                                : a.GetNextLine().front().place < b.GetNextLine().front().place;

@@ -197,7 +197,7 @@ SimulatedClock::Remove(const Event& event)
         m_heap.push_back(At(m_length - 1));
     }
     const auto isIt = [&event](const Entry& other) { return other.key.m_uid == event.key.m_uid; };
-    m_heap.erase(std::remove_if(m_heap.begin(), m_heap.end(), isIt), m_heap.end());
+    std::erase_if(m_heap, isIt);
     std::make_heap(m_heap.begin(), m_heap.end(), std::greater<>());
 }
 

@@ -70,7 +70,7 @@ TrimFormula(std::string text)
     {
         text = text.substr(0, text.find(sign));
     }
-    text.erase(std::remove(text.begin(), text.end(), '$'), text.end());
+    std::erase(text, '$');
     return text;
 }
 

@@ -83,7 +83,7 @@ DecodePem(std::string_view label, std::string_view text)
     }
     std::string base64(text.substr(start + begin.size(), end - start - begin.size()));
     const auto isSpace = [](char c) { return c == '\n' || c == '\r' || c == ' ' || c == '\t'; };
-    base64.erase(std::remove_if(base64.begin(), base64.end(), isSpace), base64.end());
+    std::erase_if(base64, isSpace);
     return DecodeBase64(base64);
 }
 

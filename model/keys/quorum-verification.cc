@@ -75,7 +75,7 @@ std::vector<uint32_t>
 QuorumVerification::DrawWitnesses()
 {
     auto devices = m_parts.keys->GetStore(KeyOwner::Kind::DEVICE).GetOwners();
-    devices.erase(std::remove(devices.begin(), devices.end(), m_parts.number), devices.end());
+    std::erase(devices, m_parts.number);
     const auto count = std::min<std::size_t>(m_count, devices.size());
     if (!m_draw)
     {

@@ -68,8 +68,7 @@ VerificationStrategy::GetWitnesses(const KeyOwner& owner) const
     auto witnesses = m_parts.keys->GetStore(KeyOwner::Kind::DEVICE).GetOwners();
     if (!owner.IsDevice())
     {
-        witnesses.erase(std::remove(witnesses.begin(), witnesses.end(), m_parts.number),
-                        witnesses.end());
+        std::erase(witnesses, m_parts.number);
     }
     return witnesses;
 }

@@ -42,7 +42,7 @@ MqttProperties::Remove(MqttPropertyId id)
     {
         auto& entries = m_entries.Edit();
         const auto isThis = [id](const Entry& entry) { return entry.id == id; };
-        entries.erase(std::remove_if(entries.begin(), entries.end(), isThis), entries.end());
+        std::erase_if(entries, isThis);
     }
 }
 

@@ -220,8 +220,7 @@ const std::vector<MqttSlotId>&
 MqttSessions::GetReceivers() const
 {
     const auto hasEnded = [this](MqttSlotId id) { return !Find(id); };
-    m_receivers.erase(std::remove_if(m_receivers.begin(), m_receivers.end(), hasEnded),
-                      m_receivers.end());
+    std::erase_if(m_receivers, hasEnded);
     return m_receivers;
 }
 

@@ -167,7 +167,7 @@ MqttTopicTree::Remove(const Place& place)
     if (auto& all = place.node->subscriptions; 2 * ++place.node->removed >= all.size())
     {
         const auto isRemoved = [](const Subscription& own) { return own.subscriber == NOBODY; };
-        all.erase(std::remove_if(all.begin(), all.end(), isRemoved), all.end());
+        std::erase_if(all, isRemoved);
         place.node->removed = 0;
     }
     --m_subscriptions;

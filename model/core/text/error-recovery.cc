@@ -94,9 +94,8 @@ void
 ErrorRecovery::Withhold(DiagnosticCode code)
 {
     const auto hasCode = [code](const Diagnostic& error) { return error.code == code; };
-    const auto withheld = std::remove_if(m_errors.begin(), m_errors.end(), hasCode);
-    m_isComplete = m_isComplete && withheld == m_errors.end();
-    m_errors.erase(withheld, m_errors.end());
+    const auto withheld = std::erase_if(m_errors, hasCode);
+    m_isComplete = m_isComplete && withheld == 0;
 }
 
 void

@@ -42,7 +42,7 @@ FindOtherSpelling(const std::string& name, const std::vector<std::string>& names
 {
     const auto strip = [](std::string text) {
         const auto isSign = [](unsigned char letter) { return std::isalnum(letter) == 0; };
-        text.erase(std::remove_if(text.begin(), text.end(), isSign), text.end());
+        std::erase_if(text, isSign);
         return SimplifyName(text);
     };
     const auto found = std::find_if(names.begin(), names.end(), [&](const std::string& known) {

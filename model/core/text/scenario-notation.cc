@@ -137,7 +137,7 @@ ExplainNotation(const std::string& text, const TextFilter& isTaken)
         }
     }
     const auto isRefused = [&](const std::string& one) { return one == text || !isTaken(one); };
-    spellings.erase(std::remove_if(spellings.begin(), spellings.end(), isRefused), spellings.end());
+    std::erase_if(spellings, isRefused);
     return spellings.empty() ? "" : "write " + ListNames(spellings, " or ");
 }
 

@@ -120,10 +120,7 @@ ScenarioValue::PutPath(const std::string& dottedKey, ScenarioValue value)
 void
 ScenarioValue::Erase(const std::string& key)
 {
-    const auto gone = std::remove_if(entries.begin(), entries.end(), [&](const ScenarioEntry& e) {
-        return e.key == key;
-    });
-    entries.erase(gone, entries.end());
+    std::erase_if(entries, [&](const ScenarioEntry& e) { return e.key == key; });
 }
 
 void

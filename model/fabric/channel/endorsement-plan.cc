@@ -166,7 +166,7 @@ EndorsementPlan::Add(uint32_t peer, const SharedBytes& payload, SharedBytes endo
 {
     const auto group = FindGroup(peer);
     auto& left = m_left[group];
-    left.erase(std::remove(left.begin(), left.end(), peer), left.end());
+    std::erase(left, peer);
     if (!m_payload)
     {
         m_payload = payload;

@@ -126,7 +126,7 @@ FindLayouts(const SignaturePolicy::Rule& rule,
         parts.push_back(FindLayouts(part, principals, draw));
     }
     // Parts that cannot be met would only lead Choose into dead ends.
-    parts.erase(std::remove(parts.begin(), parts.end(), Layouts()), parts.end());
+    std::erase(parts, Layouts());
     Layout sum;
     Layouts layouts;
     Choose(parts, 0, rule.required, sum, layouts);

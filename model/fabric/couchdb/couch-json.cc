@@ -64,7 +64,7 @@ WriteGoFloat(double number)
     {
         const auto length = std::stoul(text.substr(exponent + 1)) + (number < 0 ? 2 : 1);
         text.erase(exponent);
-        text.erase(std::remove(text.begin(), text.end(), '.'), text.end());
+        std::erase(text, '.');
         text.resize(length, '0');
     }
     else if (text.compare(exponent, 3, "e-0") == 0)

@@ -70,7 +70,7 @@ class MspManager::Organizations
     {
         static std::vector<std::weak_ptr<Organizations>> inUse;
         const auto isGone = [](const auto& organizations) { return organizations.expired(); };
-        inUse.erase(std::remove_if(inUse.begin(), inUse.end(), isGone), inUse.end());
+        std::erase_if(inUse, isGone);
         for (const auto& organizations : inUse)
         {
             if (auto known = organizations.lock(); known->m_definitions == definitions)

@@ -129,8 +129,7 @@ ListSmallestLayouts(const std::vector<SignaturePolicy>& policies, const Signatur
         const auto isLarger = [&layout](const auto& other) { return IsWithin(layout, other); };
         if (std::none_of(smallest.begin(), smallest.end(), isSmaller))
         {
-            smallest.erase(std::remove_if(smallest.begin(), smallest.end(), isLarger),
-                           smallest.end());
+            std::erase_if(smallest, isLarger);
             smallest.push_back(std::move(layout));
         }
     }

@@ -141,7 +141,7 @@ PrivateDataPuller::Assign(const PullPtr& pull)
     const auto isAsked = [&messages](const Peer& peer) {
         return messages.count(peer.endpoint) > 0;
     };
-    members.erase(std::remove_if(members.begin(), members.end(), isAsked), members.end());
+    std::erase_if(members, isAsked);
     m_runtime.Run(pull->channel->collections.DrawMembershipCost(checks) +
                       m_runtime.costs.privateWriteSet * static_cast<int64_t>(pull->awaited),
                   [this, pull, messages] { Ask(pull, messages); });

@@ -24,7 +24,7 @@ std::vector<PeerContact>
 Without(const PeerId& id, std::vector<PeerContact> nodes)
 {
     const auto isIt = [&id](const PeerContact& node) { return node.id == id; };
-    nodes.erase(std::remove_if(nodes.begin(), nodes.end(), isIt), nodes.end());
+    std::erase_if(nodes, isIt);
     return nodes;
 }
 

@@ -334,8 +334,7 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
     if (!isNew || !m_flights.empty())
     {
         const auto isSame = [&](const SentSegment& flight) { return flight.begin == seq; };
-        m_flights.erase(std::remove_if(m_flights.begin(), m_flights.end(), isSame),
-                        m_flights.end());
+        std::erase_if(m_flights, isSame);
         m_flights.push_back({seq, seq + sent, m_lastSent, !isNew});
     }
     if (isNew)
@@ -765,8 +764,7 @@ LinuxTcpSocket::TakeArrived(const TcpHeader& header)
         last = isThere ? std::max(last, flight.sent) : last;
         return isThere;
     };
-    m_flights.erase(std::remove_if(m_flights.begin(), m_flights.end(), hasArrived),
-                    m_flights.end());
+    std::erase_if(m_flights, hasArrived);
     return last;
 }
 
@@ -783,7 +781,7 @@ LinuxTcpSocket::SendLostAgain(Time arrived)
         return flight.isAgain && flight.sent < arrived;
     };
     std::copy_if(m_flights.begin(), m_flights.end(), std::back_inserter(lost), isLost);
-    m_flights.erase(std::remove_if(m_flights.begin(), m_flights.end(), isLost), m_flights.end());
+    std::erase_if(m_flights, isLost);
     for (const auto& flight : lost)
     {
         if (m_state == ESTABLISHED && flight.begin >= m_txBuffer->HeadSequence())

@@ -100,7 +100,7 @@ RunByHand(std::vector<Job>& jobs, uint32_t cores)
             job->finished = now + 1;
             return --job->duration == 0;
         };
-        running.erase(std::remove_if(running.begin(), running.end(), runsOut), running.end());
+        std::erase_if(running, runsOut);
     }
     return busy;
 }
