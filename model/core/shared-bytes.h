@@ -10,6 +10,7 @@
 #include "ns3/assert.h"
 
 #include <algorithm>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -134,8 +135,7 @@ template <typename Integer>
 inline Integer
 SharedBytes::SwapNetworkOrder(Integer value)
 {
-    constexpr bool isNetworks = __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__; // GCC's and Clang's
-    return isNetworks ? value : static_cast<Integer>(__builtin_bswap64(value) >> (64 - 8 * sizeof(value)));
+    return std::endian::native == std::endian::big ? value : std::byteswap(value);
 }
 
 inline SharedBytes::SharedBytes(const SharedBytes& other) noexcept

@@ -8,7 +8,7 @@
 
 #include "ns3/byte-io.h"
 
-#include <cstring>
+#include <bit>
 
 namespace ns3
 {
@@ -42,9 +42,7 @@ struct AmfWriter
 
     void operator()(double number)
     {
-        uint64_t bits;
-        std::memcpy(&bits, &number, sizeof(bits));
-        bytes.U8(AMF_NUMBER).U64(bits);
+        bytes.U8(AMF_NUMBER).U64(std::bit_cast<uint64_t>(number));
     }
 
     void operator()(const std::string& text)
@@ -92,12 +90,8 @@ ReadAmfValue(ByteReader& reader)
 {
     switch (reader.U8())
     {
-    case AMF_NUMBER: {
-        const auto bits = reader.U64();
-        double number;
-        std::memcpy(&number, &bits, sizeof(number));
-        return number;
-    }
+    case AMF_NUMBER:
+        return std::bit_cast<double>(reader.U64());
     case AMF_STRING:
         return ReadAmfText(reader);
     case AMF_OBJECT:

@@ -10,6 +10,7 @@
 #include "ns3/byte-io.h"
 
 #include <algorithm>
+#include <bit>
 
 namespace ns3
 {
@@ -55,13 +56,6 @@ ReadU24(ByteReader& reader)
     return high << 16 | reader.U16();
 }
 
-/// Swaps the order of the bytes: the message stream is the one field in little endian.
-uint32_t
-Swap(uint32_t value)
-{
-    return value >> 24 | (value >> 8 & 0xff00) | (value << 8 & 0xff0000) | value << 24;
-}
-
 } // namespace
 
 SharedBytes
@@ -83,7 +77,7 @@ RtmpCodec::Encode(const RtmpMessage& message)
     writer.U8(static_cast<uint8_t>(message.type));
     if (!isShort)
     {
-        writer.U32(Swap(message.stream));
+        writer.U32(std::byteswap(message.stream));
     }
     for (uint64_t done = 0; done == 0 || done < size; done += CHUNK_SIZE)
     {
@@ -116,7 +110,7 @@ RtmpCodec::Decode(const SharedBytes& bytes)
     {
         return std::nullopt; // there is no message before
     }
-    message.stream = isShort ? last->second.stream : Swap(reader.U32());
+    message.stream = isShort ? last->second.stream : std::byteswap(reader.U32());
     if (size > reader.GetRemaining())
     {
         return std::nullopt;

@@ -11,6 +11,7 @@
 #include "ns3/tcp-socket-base.h"
 
 #include <algorithm>
+#include <bit>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -278,7 +279,7 @@ LinuxTcpSocket::GetTunedSendBuffer(uint32_t window, uint32_t segmentSize)
     constexpr uint32_t FIRST = 10;
     constexpr uint32_t LARGEST = 4'194'304; //!< [B]
     constexpr uint32_t HEADERS = 320 + 320; //!< [B] MAX_TCP_HEADER, skb_shared_info
-    const uint32_t memory = 1U << (32 - __builtin_clz(segmentSize + HEADERS - 1));
+    const uint32_t memory = std::bit_ceil(segmentSize + HEADERS);
     const uint64_t room = uint64_t{2} * std::max(window, FIRST) * (memory + 256);
     return static_cast<uint32_t>(std::min<uint64_t>(room, LARGEST));
 }
