@@ -6,7 +6,6 @@
 
 #include "python-run.h"
 
-#include "ns3/name-list.h"
 #include "ns3/own-parts.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/run-interruption.h"
@@ -16,6 +15,8 @@
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
 
+#include <algorithm>
+#include <array>
 #include <atomic>
 #include <cmath>
 #include <mutex>
@@ -303,7 +304,7 @@ PythonRun::ToPython(const ScenarioValue& value)
     {
         return py::none();
     }
-    if (IsAmong(text, {"true", "True", "TRUE", "false", "False", "FALSE"}))
+    if (std::ranges::contains(std::array{"true", "True", "TRUE", "false", "False", "FALSE"}, text))
     {
         return py::bool_(text.size() == 4);
     }

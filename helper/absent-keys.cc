@@ -7,6 +7,7 @@
 #include "ns3/near-names.h"
 #include "ns3/unknown-key.h"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -118,7 +119,8 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
     };
     for (const auto& absent : all)
     {
-        if (IsAmong(section, absent.sections) && IsAmong(SimplifyName(word), absent.words))
+        if (std::ranges::contains(absent.sections, section) &&
+            std::ranges::contains(absent.words, SimplifyName(word)))
         {
             return absent.hint;
         }

@@ -220,7 +220,7 @@ RelieveValue(const ScenarioKey& key,
         return RelievedValue{quantity::FormatNumber(ReadAmount(value.text) + 3), How::CHANGE};
     }
     const bool doubles =
-        (traits.relief == KeyRelief::DOUBLING) != IsAmong(reason, traits.reversedFor);
+        (traits.relief == KeyRelief::DOUBLING) != std::ranges::contains(traits.reversedFor, reason);
     const double factor = doubles ? step : 1 / step;
     if (value.IsScalar())
     {
@@ -326,7 +326,8 @@ RelieveOrRefuse(const Scenario& scenario,
         const KeyPath around(place.steps.begin(), place.steps.end() - 1);
         const auto& map = *FindValueAt(before, around);
         const auto& value = *FindValueAt(before, place.steps);
-        if (IsAmong(reason, row->GetTraits().triedFor) && !HasEffect(*row, map, before))
+        if (std::ranges::contains(row->GetTraits().triedFor, reason) &&
+            !HasEffect(*row, map, before))
         {
             continue;
         }

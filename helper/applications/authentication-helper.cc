@@ -22,6 +22,8 @@
 #include "ns3/program-results.h"
 #include "ns3/simulator.h"
 
+#include <algorithm>
+#include <array>
 #include <deque>
 #include <iostream>
 #include <set>
@@ -368,7 +370,7 @@ AuthenticationHelper::ReviewChoice(const std::string& party) const
         }
     }
     NS_ABORT_MSG_IF(
-        !IsAmong(party, partners),
+        !std::ranges::contains(partners, party),
         "AuthenticationHelper: expected a party that is neither the device, nor a group, "
         "nor the leader of a group of devices ("
             << (partners.empty() ? "the scheme has none" : ListNames(partners, " or "))
@@ -386,8 +388,8 @@ AuthenticationHelper::Install(const std::map<std::string, NodeContainer>& partie
     m_hasInstalled = true;
     const auto options = Make<AuthenticationOptions>();
     NS_ABORT_MSG_IF(
-        !IsAmong(options->transport, {"udp", "tcp"}) ||
-            !IsAmong(options->connection, {"new", "open"}),
+        !std::ranges::contains(std::array{"udp", "tcp"}, options->transport) ||
+            !std::ranges::contains(std::array{"new", "open"}, options->connection),
         "AuthenticationHelper: expected udp or tcp as Transport, and new or open as Connection");
     NS_ABORT_MSG_IF(ListKeys(parties) != ListKeys(m_costs),
                     "AuthenticationHelper: expected the nodes of the parties "

@@ -16,7 +16,6 @@
 #include "ns3/mqtt-carrier.h"
 #include "ns3/mqtt-network.h"
 #include "ns3/mqtt-part.h"
-#include "ns3/name-list.h"
 #include "ns3/names.h"
 #include "ns3/network-description.h"
 #include "ns3/party-wiring.h"
@@ -33,6 +32,7 @@
 #include "ns3/tls-provisioning.h"
 #include "ns3/wait-recorder.h"
 
+#include <algorithm>
 #include <optional>
 
 namespace ns3
@@ -71,7 +71,7 @@ class AuthenticationPart : public SimulationPart
     {
         for (const auto& [party, count] : m_settings.parties)
         {
-            const bool isClient = m_mqtt && IsAmong(party, m_scheme.GetParties());
+            const bool isClient = m_mqtt && std::ranges::contains(m_scheme.GetParties(), party);
             for (const auto& name : NameNodes(party, count))
             {
                 auto& environment = m_environments[party].emplace_back(

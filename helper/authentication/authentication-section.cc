@@ -22,6 +22,8 @@
 #include "ns3/socket-costs.h"
 #include "ns3/step-ledger.h"
 
+#include <algorithm>
+#include <array>
 #include <set>
 
 namespace ns3
@@ -97,7 +99,7 @@ ReadParty(ScenarioPoint& point,
     {
         point.SetDefault(key, usual);
     }
-    if (!IsAmong(point.FindText(key), choices))
+    if (!std::ranges::contains(choices, point.FindText(key)))
     {
         point.Refuse(key,
                      meaning + (choices.empty() ? "" : " (" + ListNames(choices, " or ") + ")"));
@@ -114,7 +116,9 @@ ReadDevice(ScenarioPoint& point, const AuthenticationSettings& settings)
     for (const auto& entry : settings.schemes)
     {
         const auto& parties = entry.second.GetParties();
-        const auto isAbsent = [&parties](const auto& party) { return !IsAmong(party, parties); };
+        const auto isAbsent = [&parties](const auto& party) {
+            return !std::ranges::contains(parties, party);
+        };
         std::erase_if(common, isAbsent);
         starters.insert(parties.front());
     }
@@ -366,7 +370,7 @@ CanonicalizeStep(ScenarioValue& step)
                 *bits % 8 == 0 ? quantity::FormatSize(*bits / 8) : std::to_string(*bits) + "bit";
         }
         else if (const auto time = quantity::ParseTime(value.text);
-                 time && IsAmong(field, {"time", "compute", "wait"}))
+                 time && std::ranges::contains(std::array{"time", "compute", "wait"}, field))
         {
             value.text = quantity::FormatTime(*time);
         }

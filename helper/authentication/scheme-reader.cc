@@ -128,7 +128,7 @@ class StepReader
             fields{"from", "compute", "time", "to", "size", "name", "ledger", "wait"};
         for (const auto& [field, location, value] : m_step.entries)
         {
-            if (!IsAmong(field, fields))
+            if (!std::ranges::contains(fields, field))
             {
                 throw ScenarioError(DiagnosticCode::UNKNOWN_KEY,
                                     location,
@@ -186,7 +186,7 @@ class StepReader
         const std::string text = GetField(m_step, field).text;
         const bool isGroup = text.starts_with(all);
         const std::string party = isGroup ? TrimTerm(text.substr(all.size())) : text;
-        if (!IsAmong(party, m_parties))
+        if (!std::ranges::contains(m_parties, party))
         {
             Refuse(field,
                    "one of authentication.parties: " + ListNames(m_parties),
@@ -228,7 +228,7 @@ class StepReader
             return;
         }
         const auto& choices = step.per.party.empty() ? m_parties : std::vector{step.per.party};
-        if (!IsAmong(amount.party, choices))
+        if (!std::ranges::contains(choices, amount.party))
         {
             throw ScenarioError(GetField(m_step, field).location,
                                 JoinKey(m_key, field),

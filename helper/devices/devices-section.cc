@@ -63,7 +63,7 @@ CheckDeviceOrganization(const ScenarioPoint& point, const ScenarioFields& group)
     {
         known.push_back(organization.GetText("name"));
     }
-    if (!IsAmong(group.GetText("organization"), known))
+    if (!std::ranges::contains(known, group.GetText("organization")))
     {
         group.Refuse("organization", "one of fabric.organizations: " + ListNames(known));
     }

@@ -117,7 +117,7 @@ CheckArgumentCount(const ScenarioFields& operation, const std::string& chaincode
         return;
     }
     const auto& names = functions->second.at(function);
-    const bool takesMore = IsAmong("...", names);
+    const bool takesMore = std::ranges::contains(names, "...");
     const auto needed = names.size() - (takesMore ? 1 : 0);
     const auto given = operation.GetTexts("arguments").size();
     if (given == needed || (given > needed && takesMore))
@@ -281,7 +281,7 @@ CheckChaincodes(const ScenarioFields& scenario, const std::vector<OrganizationSp
     for (const auto& operation : scenario.GetEntries("workload.operations"))
     {
         if (operation.Find("chaincode") && operation.GetText("chaincode") != "qscc" &&
-            !IsAmong(operation.GetText("chaincode"), names))
+            !std::ranges::contains(names, operation.GetText("chaincode")))
         {
             operation.Refuse("chaincode", "the name of a chaincode (" + ListNames(names) + ")");
         }
@@ -295,7 +295,7 @@ CheckChaincodes(const ScenarioFields& scenario, const std::vector<OrganizationSp
         }
         for (const auto& mspId : operation.GetTexts("endorsers"))
         {
-            if (!IsAmong(mspId, mspIds))
+            if (!std::ranges::contains(mspIds, mspId))
             {
                 operation.Refuse("endorsers",
                                  "MSP IDs of organizations (" + ListNames(mspIds) + ")",

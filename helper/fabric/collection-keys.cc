@@ -496,7 +496,8 @@ CheckIndexedCollections(const ScenarioPoint& point, const ChaincodeSpec& chainco
     const auto names = ListCollections(point, chaincode.GetKey("collections"));
     for (const auto& index : indexes->IsMap() ? std::vector{*indexes} : indexes->items)
     {
-        if (const auto* name = index.Find("collection"); name && !IsAmong(name->text, names))
+        if (const auto* name = index.Find("collection");
+            name && !std::ranges::contains(names, name->text))
         {
             RefuseValue(*name, key, "a collection of the chaincode (" + ListNames(names) + ")");
         }
@@ -525,7 +526,7 @@ CheckCollections(ScenarioPoint& point)
     const auto names = ListCollections(point, "fabric.collections");
     for (const auto& name : point.GetTexts("workload.collectionNames"))
     {
-        if (!IsAmong(name, names))
+        if (!std::ranges::contains(names, name))
         {
             point.Refuse("workload.collectionNames",
                          "collections of fabric.chaincode (" + ListNames(names) + ")",

@@ -361,7 +361,7 @@ CheckChannels(const LedgerSettings& ledger,
     {
         for (const auto& name : ledger.organizations[i].channels)
         {
-            if (!IsAmong(name, channels))
+            if (!std::ranges::contains(channels, name))
             {
                 throw ScenarioError(organizations.items[i].Find("channels")->location,
                                     key,
@@ -400,7 +400,7 @@ CheckGateways(const ScenarioValue& gateways, const std::vector<std::string>& nod
 {
     for (const auto& item : gateways.items)
     {
-        if (!item.text.starts_with("peer") || !IsAmong(item.text, nodes))
+        if (!item.text.starts_with("peer") || !std::ranges::contains(nodes, item.text))
         {
             RefuseValue(item, "workload.gateways", "peers of the organizations");
         }

@@ -19,6 +19,9 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/shape-check.h"
 
+#include <algorithm>
+#include <array>
+
 namespace ns3
 {
 namespace iotledger
@@ -51,8 +54,8 @@ MayHavePrivateData(const ValueContext& value)
 {
     const auto& point = value.point;
     return point.Find("fabric.collections") || !point.GetEntries("fabric.chaincodes").empty() ||
-           !IsAmong(point.GetText("fabric.chaincode"),
-                    {"asset-transfer-basic", "iot-service-platform"});
+           !std::ranges::contains(std::array{"asset-transfer-basic", "iot-service-platform"},
+                                  point.GetText("fabric.chaincode"));
 }
 
 } // namespace

@@ -12,7 +12,6 @@
 #include "ns3/gossip-roster.h"
 #include "ns3/integer.h"
 #include "ns3/lifecycle-chaincode.h"
-#include "ns3/name-list.h"
 #include "ns3/names.h"
 #include "ns3/node-group.h"
 #include "ns3/peer-list.h"
@@ -493,7 +492,7 @@ FabricNetwork::GetPeers(const std::string& channel) const
     std::vector<Ptr<FabricPeer>> members;
     for (const auto& peer : m_peers)
     {
-        if (IsAmong(channel, peer->GetChannels()))
+        if (std::ranges::contains(peer->GetChannels(), channel))
         {
             members.push_back(peer);
         }

@@ -40,10 +40,10 @@ AddLedgerModels(const ScenarioPoint& point, CostModelList& list)
         list.AddBuiltIn(CostModelList::LEDGER, "CouchDB");
     }
     const auto& shipped = ScenarioSchema::Get("fabric.chaincode").GetChoices();
-    bool hasOwnChaincode = !IsAmong(point.GetText("fabric.chaincode"), shipped);
+    bool hasOwnChaincode = !std::ranges::contains(shipped, point.GetText("fabric.chaincode"));
     for (const auto& entry : point.GetEntries("fabric.chaincodes"))
     {
-        hasOwnChaincode |= !IsAmong(entry.GetText("chaincode"), shipped);
+        hasOwnChaincode |= !std::ranges::contains(shipped, entry.GetText("chaincode"));
     }
     if (hasOwnChaincode)
     {

@@ -148,7 +148,7 @@ CheckRelease(const ScenarioPoint& point)
 {
     const auto& version = point.GetText(VERSION);
     const auto releases = ListReleases(point.GetText(TYPE));
-    if (!IsAmong(version, releases))
+    if (!std::ranges::contains(releases, version))
     {
         std::string versions;
         for (const auto& other : releases)

@@ -100,7 +100,7 @@ OrganizationSpec::GetMspId() const
 bool
 OrganizationSpec::IsMember(const std::string& channel) const
 {
-    return channels.empty() || IsAmong(channel, channels);
+    return channels.empty() || std::ranges::contains(channels, channel);
 }
 
 const std::string&

@@ -133,7 +133,7 @@ ReadGroupPolicies(const ScenarioValue& groups)
     for (const auto& entry : groups.entries)
     {
         const std::string key = name + "." + entry.key;
-        if (!IsAmong(entry.key, GROUPS))
+        if (!std::ranges::contains(GROUPS, entry.key))
         {
             throw ScenarioError(entry.location, key, "Channel, Orderer or Application", entry.key);
         }
@@ -158,7 +158,7 @@ ReadAccessControl(const ScenarioValue& acls)
     PolicyTexts guards;
     for (const auto& entry : acls.entries)
     {
-        if (!IsAmong(entry.key, resources))
+        if (!std::ranges::contains(resources, entry.key))
         {
             throw ScenarioError(entry.location,
                                 name,

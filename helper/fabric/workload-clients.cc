@@ -236,7 +236,8 @@ CheckCallers(const ScenarioPoint& point)
                                     "one of fabric.organizations: " + ListNames(known),
                                     name);
             }
-            if (caller && callers.count(caller) > 0 && !IsAmong(caller->GetMspId(), msps))
+            if (caller && callers.count(caller) > 0 &&
+                !std::ranges::contains(msps, caller->GetMspId()))
             {
                 throw ScenarioError(location,
                                     key,

@@ -12,6 +12,7 @@
 #include "ns3/scenario-quantity.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
 #include <set>
@@ -44,7 +45,7 @@ ReadTamper(const ScenarioFields& entry,
     {
         fault.target = ReadDeviceField(entry, "target", targets);
     }
-    else if (!IsAmong(fault.topic, topics))
+    else if (!std::ranges::contains(topics, fault.topic))
     {
         entry.Refuse("topic", "the name of a topic");
     }
@@ -92,8 +93,9 @@ ReadKeyFault(ScenarioFields& entry,
         fault.devices = ReadDeviceShare(*entry.Find("devices"), entry.GetName("devices"));
         entry.Set("devices", fault.devices.ToText());
     }
-    else if (fault.type == "flood" ? !IsAmong(fault.message, {"connect", "data"})
-                                   : fault.message == "connect")
+    else if (fault.type == "flood"
+                 ? !std::ranges::contains(std::array{"connect", "data"}, fault.message)
+                 : fault.message == "connect")
     {
         entry.Refuse("message",
                      (fault.type == "flood" ? "connect or data with type "

@@ -13,6 +13,9 @@
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
+#include <algorithm>
+#include <array>
+
 namespace ns3
 {
 namespace iotledger
@@ -38,7 +41,7 @@ DescribeKeyVerification()
             const std::string map = "keyVerification.verification.";
             const bool isCached = value.point.GetText(map + "type") == "cached";
             const auto& strategy = value.point.GetText(map + (isCached ? "underlying" : "type"));
-            return !IsAmong(strategy, {"digest", "ledger", "none"});
+            return !std::ranges::contains(std::array{"digest", "ledger", "none"}, strategy);
         },
         {"no effect, because no device answers a verification with this strategy",
          "devices do with broadcast and quorum"}};

@@ -10,6 +10,8 @@
 #include "ns3/key-needs.h"
 #include "ns3/scenario-point.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -44,12 +46,14 @@ DescribeBridgeFields(const std::string& at)
 {
     using namespace keytable;
     static const KeyNeed lazy{[](const ValueContext& value) {
-                                  return IsAmong("lazy", ListBridgeValues(value, "startType"));
+                                  return std::ranges::contains(ListBridgeValues(value, "startType"),
+                                                               "lazy");
                               },
                               UnlessImplied("no effect without startType: lazy")};
     static const KeyNeed notifying{[](const ValueContext& value) {
                                        const auto chosen = ListBridgeValues(value, "notifications");
-                                       return IsAmong("local", chosen) || IsAmong("both", chosen);
+                                       return std::ranges::contains(chosen, "local") ||
+                                              std::ranges::contains(chosen, "both");
                                    },
                                    UnlessImplied("no effect without notifications")};
     // clang-format off

@@ -10,7 +10,6 @@
 #include "ns3/bridged-topic.h"
 #include "ns3/mqtt-bridge.h"
 #include "ns3/mqtt-string.h"
-#include "ns3/name-list.h"
 #include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
@@ -18,6 +17,8 @@
 #include "ns3/timer-list.h"
 #include "ns3/uinteger.h"
 
+#include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -154,7 +155,8 @@ BridgeSettings::Check(const ScenarioPoint& scenario)
     {
         bridge.CheckValues();
         if (const auto id = bridge.FindText("localClientId");
-            !id.empty() && !id.starts_with("broker") && IsAmong(id, scenario.GetNodeNames()))
+            !id.empty() && !id.starts_with("broker") &&
+            std::ranges::contains(scenario.GetNodeNames(), id))
         {
             const auto [fields, name] = bridge.Locate("localClientId");
             fields.Warn(
@@ -185,7 +187,9 @@ BridgeSettings::FindIrregularity(const ScenarioFields& scenario)
     {
         return "mqtt.bridge.clientId";
     }
-    const bool limitsSize = !IsAmong(List(scenario).front().FindText("maxPacketSize"), {"", "0B"});
+    const bool limitsSize =
+        !std::ranges::contains(std::array{"", "0B"},
+                               List(scenario).front().FindText("maxPacketSize"));
     return limitsSize ? "mqtt.bridge.maxPacketSize" : "";
 }
 
@@ -231,7 +235,7 @@ BridgeSettings::ReadRules() const
 bool
 BridgeSettings::IsV5() const
 {
-    return IsAmong(FindText("protocolVersion"), {"", "5"});
+    return std::ranges::contains(std::array{"", "5"}, FindText("protocolVersion"));
 }
 
 void

@@ -134,7 +134,7 @@ BridgedTopic::ListNames() const
     std::vector<std::string> names;
     for (const auto& stop : m_stops)
     {
-        if (!IsAmong(stop.topic.name, names))
+        if (!std::ranges::contains(names, stop.topic.name))
         {
             names.push_back(stop.topic.name);
         }
@@ -147,7 +147,7 @@ BridgedTopic::ListAliases() const
 {
     std::vector names{m_stops.front().topic.name};
     const auto add = [&names](const std::optional<std::string>& name) {
-        if (name && !IsAmong(*name, names))
+        if (name && !std::ranges::contains(names, *name))
         {
             names.push_back(*name);
         }

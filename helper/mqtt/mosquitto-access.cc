@@ -7,8 +7,9 @@
 #include "mosquitto-access.h"
 
 #include "ns3/mqtt-string.h"
-#include "ns3/name-list.h"
 
+#include <algorithm>
+#include <array>
 #include <set>
 
 namespace ns3
@@ -269,7 +270,8 @@ class MosquittoAccessReader
             access = line.GetWord();
             topic.erase(0, topic.find_first_not_of(" \t", access.size()));
         }
-        if (!IsAmong(access, {"read", "write", "readwrite", "deny"}) || !IsMqttTopicFilter(topic))
+        if (!std::ranges::contains(std::array{"read", "write", "readwrite", "deny"}, access) ||
+            !IsMqttTopicFilter(topic))
         {
             line.Refuse("read, write, readwrite or deny, and a topic filter without a remark");
         }

@@ -10,6 +10,7 @@
 #include "ns3/name-list.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 
 namespace ns3
@@ -42,18 +43,18 @@ FindImplicitOpening(const MosquittoSection& listener)
     {
         const auto& name = option.name;
         const bool isFlag = name == "require_certificate" || name.starts_with("use_");
-        if (IsAmong(name,
-                    {"cafile",
-                     "capath",
-                     "certfile",
-                     "ciphers",
-                     "keyfile",
-                     "mount_point",
-                     "password_file",
-                     "plugin",
-                     "psk_file",
-                     "psk_hint",
-                     "socket_domain"}) ||
+        if (std::ranges::contains(std::array{"cafile",
+                                             "capath",
+                                             "certfile",
+                                             "ciphers",
+                                             "keyfile",
+                                             "mount_point",
+                                             "password_file",
+                                             "plugin",
+                                             "psk_file",
+                                             "psk_hint",
+                                             "socket_domain"},
+                                  name) ||
             (isFlag && option.GetFlag()) ||
             (name == "allow_zero_length_clientid" && !option.GetFlag()) ||
             (name == "max_connections" && option.GetNumber() >= 0) ||

@@ -6,7 +6,6 @@
 
 #include "mosquitto-import.h"
 
-#include "ns3/name-list.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-schema.h"
@@ -228,7 +227,8 @@ MosquittoImport::LeaveOut(const MosquittoOption* option,
         return;
     }
     Warn(*option, "not simulated: " + what, "", DiagnosticCode::NOT_SIMULATED);
-    if (const auto& name = label.empty() ? option->name : label; !IsAmong(name, m_leftOut))
+    if (const auto& name = label.empty() ? option->name : label;
+        !std::ranges::contains(m_leftOut, name))
     {
         m_leftOut.push_back(name);
         Put("mqtt.notSimulated", MakeList(WriteNames(m_leftOut).items, m_origin));

@@ -11,6 +11,7 @@
 #include "ns3/near-names.h"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cstdlib>
 #include <map>
@@ -146,7 +147,7 @@ void
 CheckFlagOption(const MosquittoOption& option, MosquittoImport& import)
 {
     const auto word = LowerMosquittoWord(option.GetWord());
-    if (!IsAmong(word, {"true", "false", "1", "0"}))
+    if (!std::ranges::contains(std::array{"true", "false", "1", "0"}, word))
     {
         option.Refuse("true or false");
     }
@@ -216,7 +217,7 @@ MosquittoSyntax::NeedsRelease21(const MosquittoOption& option)
         "global_max_clients global_max_connections global_plugin listener_allow_anonymous "
         "listener_auto_id_prefix max_topic_alias_broker packet_buffer_size plugin_load plugin_use "
         "proxy_protocol_v2_require_tls websockets_origin");
-    return IsAmong(option.name, names) ||
+    return std::ranges::contains(names, option.name) ||
            (option.name == "protocol" && option.GetWord() == "http_api") ||
            (option.name == "log_dest" && option.GetWord() == "android");
 }
@@ -226,8 +227,11 @@ MosquittoSyntax::Check(const MosquittoOption& option, MosquittoImport& import) c
 {
     if (option.value.empty() && form != Form::OBSOLETE)
     {
-        if (!IsAmong(option.name,
-                     {"log_type", "max_connections", "persistent_client_expiration", "protocol"}))
+        if (!std::ranges::contains(std::array{"log_type",
+                                              "max_connections",
+                                              "persistent_client_expiration",
+                                              "protocol"},
+                                   option.name))
         {
             option.Refuse("a value");
         }
@@ -242,7 +246,8 @@ MosquittoSyntax::Check(const MosquittoOption& option, MosquittoImport& import) c
     {
         CheckNumberOption(*this, option, import);
     }
-    else if (form == Form::CHOICE && !IsAmong(option.GetWord(), SplitOptionNames(choices)))
+    else if (form == Form::CHOICE &&
+             !std::ranges::contains(SplitOptionNames(choices), option.GetWord()))
     {
         option.Refuse(std::string("one of these words: ") + choices);
     }

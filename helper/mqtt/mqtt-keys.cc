@@ -13,6 +13,9 @@
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
+#include <algorithm>
+#include <array>
+
 namespace ns3
 {
 namespace iotledger
@@ -79,7 +82,8 @@ DescribeMqtt()
         UnlessImplied("no effect on MQTT 3.1.1 clients", "set mqtt.protocolVersion: 5")};
     static const KeyNeed savesByTime{
         [](const ValueContext& value) {
-            return IsAmong(value.point.FindText("mqtt.autosaveChanges"), {"", "0"});
+            return std::ranges::contains(std::array{"", "0"},
+                                         value.point.FindText("mqtt.autosaveChanges"));
         },
         UnlessImplied("no effect, because mqtt.autosaveChanges overrides it")};
     static const KeyNeed generalQos{

@@ -15,7 +15,6 @@
 #include "ns3/mqtt-client.h"
 #include "ns3/mqtt-review.h"
 #include "ns3/mqtt-string.h"
-#include "ns3/name-list.h"
 #include "ns3/network-description.h"
 #include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
@@ -29,6 +28,7 @@
 #include "ns3/timer-list.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 
 namespace ns3
@@ -164,7 +164,8 @@ CheckRestrictions(const ScenarioPoint& point)
         {refusesUser, "mqtt.users"},
         {point.Find("mqtt.maxQos") && point.GetCount("mqtt.maxQos") < 2, "mqtt.maxQos"},
         {deviates && hasQos2, "mqtt.deviations"},
-        {!IsAmong(point.FindText("mqtt.messageSizeLimit"), {"", "0B"}), "mqtt.messageSizeLimit"},
+        {!std::ranges::contains(std::array{"", "0B"}, point.FindText("mqtt.messageSizeLimit")),
+         "mqtt.messageSizeLimit"},
         {!point.FindText("mqtt.clientIdPrefix").empty(), "mqtt.clientIdPrefix"},
         {point.FindText("mqtt.useUsernameAsClientId") == "true", "mqtt.useUsernameAsClientId"},
     };

@@ -13,6 +13,7 @@
 #include "ns3/scenario-point.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace ns3
@@ -265,9 +266,9 @@ DiskUser()
     static const KeyNeed need{
         [](const ValueContext& value, const NodeDescription& nodes) {
             const auto& role = nodes.set->role;
-            return IsAmong(role, {"peer", "orderer", "queue"}) ||
+            return std::ranges::contains(std::array{"peer", "orderer", "queue"}, role) ||
                    (value.point.Has("storage.objects") &&
-                    IsAmong(role, {"application", "provider"}));
+                    std::ranges::contains(std::array{"application", "provider"}, role));
         },
         UnlessImplied("no effect, because none of its nodes waits for a disk",
                       "only peers, orderers, queue brokers and the users of the object store do")};

@@ -9,6 +9,7 @@
 #include "ns3/scenario-point.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <string_view>
 
@@ -69,7 +70,8 @@ ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group, const 
     const auto [stem, suffix, number] = SplitNodeName(group.GetText(field));
     // A mosquitto.conf that could not be read may have a bridge.
     const bool isCountKnown =
-        !point.MayBeIncomplete() && IsAmong(point.FindText("mqtt.config"), {"", "none"});
+        !point.MayBeIncomplete() &&
+        std::ranges::contains(std::array{"", "none"}, point.FindText("mqtt.config"));
     if (stem != "broker" || !suffix.empty() || (number > bridged && isCountKnown))
     {
         const auto others = bridged == 0   ? ""

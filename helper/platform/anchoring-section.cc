@@ -37,7 +37,9 @@ CanAnchor(const OperationSpec& operation)
     {
         const ArgumentTemplate parsed(text);
         const auto names = parsed.GetArgumentNames();
-        const auto isKnown = [&known](const auto& name) { return IsAmong(name, known); };
+        const auto isKnown = [&known](const auto& name) {
+            return std::ranges::contains(known, name);
+        };
         if (!std::all_of(names.begin(), names.end(), isKnown) || !parsed.GetClientNames().empty())
         {
             return false;
@@ -57,7 +59,7 @@ ReadAnchoringGroup(const ScenarioPoint& point, const ScenarioFields& entry)
     {
         known.push_back(own.name);
     }
-    if (!organization.empty() && !IsAmong(organization, known))
+    if (!organization.empty() && !std::ranges::contains(known, organization))
     {
         entry.Refuse("organization", "one of fabric.organizations: " + ListNames(known));
     }

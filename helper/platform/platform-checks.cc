@@ -23,6 +23,7 @@
 #include "ns3/traffic-section.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <string>
@@ -222,7 +223,7 @@ CheckKeyTopics(const ScenarioPoint& point)
                        "the devices' readings need exactly mtp/data or sscp/data/TOPIC");
         }
         point.Attempt({"platform.gateways.protocol", "keyVerification"}, [&] {
-            if (rule.IsSecured() && !IsAmong(rule.topic, topics))
+            if (rule.IsSecured() && !std::ranges::contains(topics, rule.topic))
             {
                 entry.Refuse("topic",
                              topics.empty() ? "platform.gateways.protocol mtp or sscp, and no "
@@ -396,7 +397,7 @@ CheckServices(const ScenarioFields& scenario,
     const auto isKnown = [](const std::string& argument) {
         const auto names = ArgumentTemplate(argument).GetArgumentNames();
         return std::all_of(names.begin(), names.end(), [](const auto& name) {
-            return IsAmong(name, {"batch", "digest", "payload", "topic"});
+            return std::ranges::contains(std::array{"batch", "digest", "payload", "topic"}, name);
         });
     };
     for (const auto& list : {APPLICATIONS, TOPICS})

@@ -6,7 +6,6 @@
 
 #include "platform-clients.h"
 
-#include "ns3/name-list.h"
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
@@ -135,7 +134,7 @@ PlatformClients::FindProviders(const ServiceDemand& demand, const std::string& c
     std::vector<Ptr<PlatformSdk>> providers;
     for (const auto& [services, memberships] : m_devices)
     {
-        if (!IsAmong(demand.service, services))
+        if (!std::ranges::contains(services, demand.service))
         {
             continue;
         }

@@ -7,10 +7,10 @@
 #include "platform-data.h"
 
 #include "ns3/data-stores.h"
-#include "ns3/name-list.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -77,7 +77,7 @@ PlatformData::AddProvider(const std::string& node,
     std::map<std::string, std::set<std::string>> stored; // services whose data comes by each store
     for (const auto& group : m_network.scenario.Get<PlatformSettings>().applications)
     {
-        if (group.UsesStore() && IsAmong(group.service, services))
+        if (group.UsesStore() && std::ranges::contains(services, group.service))
         {
             stored[group.fields.at("data")].insert(group.service);
         }

@@ -28,6 +28,7 @@
 #include "ns3/timer-list.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <set>
 
@@ -68,7 +69,7 @@ CheckOrganization(const ScenarioFields& entry,
     });
     entry.Attempt({}, [&] {
         entry.GetRecovery().DependOn("fabric.organizations");
-        if (!name.empty() && !IsAmong(name, known))
+        if (!name.empty() && !std::ranges::contains(known, name))
         {
             entry.Refuse(field, "organizations of fabric: " + ListNames(known), name);
         }
@@ -206,7 +207,7 @@ DescribePlatformLoad(const ScenarioPoint& point, OfferedLoad& load)
         const bool callsLedger =
             !group.GetFlag("useGateway") || point.GetCount("platform.gateways.count") == 0;
         const auto rhythm = WorkRhythm::OfArrivals("platform", group);
-        if (IsAmong(rhythm.arrivals, {"periodic", "poisson"}))
+        if (std::ranges::contains(std::array{"periodic", "poisson"}, rhythm.arrivals))
         {
             own.byteRate = (static_cast<double>(own.largestMessage) +
                             (callsLedger ? NodeLoad::LEDGER_CALL_BYTES : 0)) /
@@ -520,7 +521,7 @@ PlatformSettings::GetStorage(const std::string& service) const
 {
     for (const auto& group : providers)
     {
-        if (IsAmong(service, group.services))
+        if (std::ranges::contains(group.services, service))
         {
             return group.fields.at("storage");
         }

@@ -71,7 +71,7 @@ ReadVictims(const ScenarioPoint& point, ExplorationLimits& limits)
     auto types = point.GetTexts("explore.types");
     for (const auto& type : types)
     {
-        if (!IsAmong(type, EXPLORED_TYPES))
+        if (!std::ranges::contains(EXPLORED_TYPES, type))
         {
             point.Refuse("explore.types", ListNames(EXPLORED_TYPES, " or "), type);
         }

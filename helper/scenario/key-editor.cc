@@ -57,7 +57,7 @@ IsFullKey(const ScenarioValue& scenario, const std::string& key)
             return !isList && !ScenarioSchema::IsSection(pattern + "[]");
         }
         pattern += (shape == Shape::GROUPS || shape == Shape::RULES) && !isList ? "[]" : "";
-        const bool isKnown = IsAmong(field, ScenarioSchema::GetFields(pattern));
+        const bool isKnown = std::ranges::contains(ScenarioSchema::GetFields(pattern), field);
         if (!isKnown && shape != Shape::NAMED)
         {
             return false;
@@ -94,7 +94,7 @@ AddSchemaDefaults(ScenarioValue& value, const std::string& pattern, const Scenar
     }
     for (auto& entry : value.entries)
     {
-        const bool isKnown = IsAmong(entry.key, fields);
+        const bool isKnown = std::ranges::contains(fields, entry.key);
         AddSchemaDefaults(entry.value, JoinKey(map, isKnown ? entry.key : "*"), parts);
     }
 }
@@ -572,7 +572,8 @@ KeyEditor::OpenMap(ScenarioValue& written,
     {
         return written;
     }
-    if (written.items.size() == 1 && !isInList && IsAmong(key, ScenarioSchema::GetGroups()))
+    if (written.items.size() == 1 && !isInList &&
+        std::ranges::contains(ScenarioSchema::GetGroups(), key))
     {
         return written.items.front();
     }

@@ -200,14 +200,14 @@ KeyPlaces::Add(Node node)
 bool
 KeyPlaces::Fits(const Words& words, std::size_t node) const
 {
-    if (words.empty() || !IsAmong(words.back(), m_nodes[node].words))
+    if (words.empty() || !std::ranges::contains(m_nodes[node].words, words.back()))
     {
         return false;
     }
     auto word = words.rbegin();
     for (; node != 0 && word != words.rend(); node = m_nodes[node].parent)
     {
-        word += IsAmong(*word, m_nodes[node].words) ? 1 : 0;
+        word += std::ranges::contains(m_nodes[node].words, *word) ? 1 : 0;
     }
     return word == words.rend();
 }

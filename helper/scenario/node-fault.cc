@@ -80,7 +80,7 @@ class FaultVictims
         std::vector<std::string> globs;
         for (const auto& role : parts.GetRoles())
         {
-            if (isOfEvery || IsAmong(name, role.faults))
+            if (isOfEvery || std::ranges::contains(role.faults, name))
             {
                 globs.insert(globs.end(), role.globs.begin(), role.globs.end());
                 m_aliases.insert(role.alias);
@@ -164,7 +164,7 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         std::map<std::string, std::string> fields;
         for (const auto& field : ScenarioValue(entry.GetValue()).entries)
         {
-            if (IsAmong(field.key, known))
+            if (std::ranges::contains(known, field.key))
             {
                 fields[field.key] = field.value.text;
             }

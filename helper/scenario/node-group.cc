@@ -9,7 +9,6 @@
 #include "ns3/abort.h"
 #include "ns3/arrival-schedule.h"
 #include "ns3/input-file.h"
-#include "ns3/name-list.h"
 #include "ns3/object-base.h"
 #include "ns3/own-parts.h"
 #include "ns3/recorded-times.h"
@@ -18,6 +17,8 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section-description.h"
+
+#include <algorithm>
 
 namespace ns3
 {
@@ -189,7 +190,7 @@ NodeGroup::ConfigureArrivals(ArrivalSchedule& schedule, const std::string& node)
     Configure(schedule);
     schedule.SetTimes(times);
     const auto& arrivals = fields.at("arrivals");
-    if (!IsAmong(arrivals, GetFieldKey(section, "arrivals").GetChoices()))
+    if (!std::ranges::contains(GetFieldKey(section, "arrivals").GetChoices(), arrivals))
     {
         schedule.SetSource(OWN_ARRIVALS.Make(arrivals, parameters, node));
     }

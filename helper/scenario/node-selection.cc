@@ -7,7 +7,6 @@
 #include "node-selection.h"
 
 #include "ns3/diagnostic-code.h"
-#include "ns3/name-list.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/text-pattern.h"
 
@@ -95,10 +94,11 @@ ExpandRole(const std::string& text, const std::vector<NodeRole>& roles)
     {
         if (role.name == text && !CouldMatch(text, roles))
         {
-            std::copy_if(role.globs.begin(), // several sections may have the role
-                         role.globs.end(),
-                         std::back_inserter(globs),
-                         [&globs](const auto& glob) { return !IsAmong(glob, globs); });
+            std::copy_if(
+                role.globs.begin(), // several sections may have the role
+                role.globs.end(),
+                std::back_inserter(globs),
+                [&globs](const auto& glob) { return !std::ranges::contains(globs, glob); });
         }
     }
     return globs.empty() ? std::vector{text} : globs;

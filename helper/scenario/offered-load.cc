@@ -6,10 +6,10 @@
 
 #include "offered-load.h"
 
-#include "ns3/name-list.h"
 #include "ns3/node-group.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ns3
 {
@@ -38,7 +38,8 @@ double
 OfferedLoad::GetArrivalRate(const NodeGroup& group, const Time& duration)
 {
     const bool isKnown =
-        IsAmong(group.fields.at("arrivals"), {"periodic", "poisson", "bursts", "recorded"});
+        std::ranges::contains(std::array{"periodic", "poisson", "bursts", "recorded"},
+                              group.fields.at("arrivals"));
     return isKnown && !duration.IsZero() ? group.CountMessages(duration) / duration.GetSeconds()
                                          : 0;
 }

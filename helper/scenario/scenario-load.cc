@@ -6,11 +6,11 @@
 
 #include "scenario-load.h"
 
-#include "ns3/name-list.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-value.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ns3
 {
@@ -20,7 +20,7 @@ namespace iotledger
 std::string
 FindArrivalObstacle(const std::string& arrivals)
 {
-    if (IsAmong(arrivals, {"periodic", "poisson", "bursts"}))
+    if (std::ranges::contains(std::array{"periodic", "poisson", "bursts"}, arrivals))
     {
         return "";
     }

@@ -32,7 +32,7 @@ AreEntriesMaps(const ScenarioValue& section, const std::string& name)
     const auto& fields = ScenarioSchema::GetFields(name);
     return section.IsMap() &&
            std::all_of(section.entries.begin(), section.entries.end(), [&](const auto& entry) {
-               return entry.value.IsMap() || IsAmong(entry.key, fields);
+               return entry.value.IsMap() || std::ranges::contains(fields, entry.key);
            });
 }
 
@@ -44,7 +44,7 @@ HidesSection(const ScenarioEntry& entry)
     const auto isIt = [&](const auto& section) { return section.name == entry.key; };
     const auto isInside = [&](const auto& section) { return IsWithin(section.name, entry.key); };
     const auto isUnknown = [&](const auto& inner) {
-        return !IsAmong(inner.key, ScenarioSchema::GetFields(entry.key));
+        return !std::ranges::contains(ScenarioSchema::GetFields(entry.key), inner.key);
     };
     return std::none_of(sections.begin(), sections.end(), isIt) &&
            std::any_of(sections.begin(), sections.end(), isInside) &&
@@ -74,7 +74,7 @@ ScenarioParts::CorrectNames(ScenarioValue& scenario)
     const auto& names = ScenarioSchema::GetFields("");
     for (auto& [key, location, value] : scenario.entries)
     {
-        const auto meant = IsAmong(key, names) ? "" : FindMisspeltName(key, names);
+        const auto meant = std::ranges::contains(names, key) ? "" : FindMisspeltName(key, names);
         if (meant.empty() || value.IsScalar() || scenario.Find(meant))
         {
             continue;

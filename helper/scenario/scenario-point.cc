@@ -38,7 +38,7 @@ AssumeConditionsOf(const SectionDescription& section, std::set<std::string>& ass
             for (const auto& condition : conditions)
             {
                 const auto top = condition.key.substr(0, condition.key.find('.'));
-                if (top == section.name || IsAmong(top, section.brings))
+                if (top == section.name || std::ranges::contains(section.brings, top))
                 {
                     assumed.insert(condition.key);
                 }

@@ -251,7 +251,8 @@ ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
     KeyEditor editor(written, cache);
     const auto first = entry.key.substr(0, entry.key.find_first_of(".["));
     const bool hasNoMap = !ScenarioSchema::Find(first) && !GetField(scenario, first).IsMap();
-    if ((!IsAmong(first, ScenarioSchema::GetFields("")) || hasNoMap) && !editor.IsValid())
+    if ((!std::ranges::contains(ScenarioSchema::GetFields(""), first) || hasNoMap) &&
+        !editor.IsValid())
     {
         m_lacksAxis = true; // which key it sets is known once the scenario's error is corrected
         return;

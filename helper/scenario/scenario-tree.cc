@@ -95,7 +95,8 @@ HasOwnPart(const ScenarioFields& map, const std::string& field)
         dot == std::string::npos ? map.GetValue() : *map.Find(field.substr(0, dot));
     return std::any_of(around.entries.begin(), around.entries.end(), [&](const auto& entry) {
         const auto* key = ScenarioSchema::Find(map.GetName(prefix + entry.key));
-        return key && !key->GetOwnKind().empty() && !IsAmong(entry.value.text, key->GetChoices());
+        return key && !key->GetOwnKind().empty() &&
+               !std::ranges::contains(key->GetChoices(), entry.value.text);
     });
 }
 
@@ -174,7 +175,8 @@ struct EffectCheck
             const auto* key = ScenarioSchema::Find(JoinKey(pattern, inner));
             reasons.push_back(key ? ExplainNoEffect(*key, map.GetValue(), assumed) : "");
         }
-        if (!reasons.empty() && !IsAmong("", reasons) && !map.GetRecovery().HasErrors())
+        if (!reasons.empty() && !std::ranges::contains(reasons, "") &&
+            !map.GetRecovery().HasErrors())
         {
             map.Warn(field, reasons.front());
         }
@@ -290,9 +292,10 @@ FindOwnParts(const ScenarioValue& map,
     for (const auto& [field, location, value] : map.entries)
     {
         const auto& fields = ScenarioSchema::GetFields(pattern);
-        const auto own = JoinKey(pattern, IsAmong(field, fields) ? field : "*");
+        const auto own = JoinKey(pattern, std::ranges::contains(fields, field) ? field : "*");
         const auto* key = ScenarioSchema::Find(own);
-        if (key && !key->GetOwnKind().empty() && !IsAmong(value.text, key->GetChoices()) &&
+        if (key && !key->GetOwnKind().empty() &&
+            !std::ranges::contains(key->GetChoices(), value.text) &&
             !NamesProgram(*key, value.text))
         {
             uses.push_back({key->GetOwnKind(),

@@ -185,7 +185,8 @@ IsMadeOfFields(const std::string& word)
     const auto simple = SimplifyName(word);
     return std::any_of(fields.begin(), fields.end(), [&](const std::string& field) {
         return Abbreviates(simple, field) ||
-               (simple.starts_with(field) && IsAmong(simple.substr(field.size()), fields));
+               (simple.starts_with(field) &&
+                std::ranges::contains(fields, simple.substr(field.size())));
     });
 }
 
@@ -214,7 +215,7 @@ GetLinesOfSection(const std::string& text, int line)
     {
         const auto colon = next.find(':');
         if (line > 0 && colon != std::string::npos &&
-            IsAmong(next.substr(0, colon), ScenarioSchema::GetFields("")))
+            std::ranges::contains(ScenarioSchema::GetFields(""), next.substr(0, colon)))
         {
             lines.clear();
         }
@@ -311,7 +312,7 @@ ReadScenarioYaml(const std::string& text, const ScenarioLocation& location, cons
         {
             HideValue(error);
             const bool isPlain = error.key.empty() || IsLikeField(error.key) ||
-                                 IsAmong(error.key, ScenarioSchema::GetFields(""));
+                                 std::ranges::contains(ScenarioSchema::GetFields(""), error.key);
             error.key = isPlain ? error.key : "(hidden)";
             error.reason = error.reason.substr(0, error.reason.find(": ")); // the parser may quote
             if (const auto hint = SuggestQuotes(lines.front() + lines.back()); !hint.empty())

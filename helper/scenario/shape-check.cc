@@ -131,7 +131,7 @@ class ShapeCheck
         std::vector<std::string> excused = isMap ? std::vector<std::string>() : fields;
         std::vector<std::pair<std::string, Kind>> unknown; // with the kinds of their values
         KeepItems(written.entries, [&](ScenarioEntry& entry) {
-            if (!IsAmong(entry.key, fields))
+            if (!std::ranges::contains(fields, entry.key))
             {
                 unknown.emplace_back(entry.key, entry.value.kind);
                 return Try(JoinKey(name, entry.key), entry.value, [&] {
@@ -166,7 +166,8 @@ class ShapeCheck
                 continue;
             }
             const auto* key = ScenarioSchema::Find(JoinKey(pattern, field));
-            const bool isLacking = key && key->IsRequired() && IsAmong(field, excused);
+            const bool isLacking =
+                key && key->IsRequired() && std::ranges::contains(excused, field);
             isWhole = !isLacking && AddField(field, nullptr, pattern, name, map) && isWhole;
         }
         return isWhole ? Resolved(std::move(map)) : std::nullopt;
@@ -244,7 +245,7 @@ class ShapeCheck
         const auto word = name.substr(dot + 1);
         const auto section = name.substr(0, dot);
         const bool lacksName = pattern.size() > 1 && pattern.back() == '*' &&
-                               IsAmong(word, ScenarioSchema::GetFields(pattern));
+                               std::ranges::contains(ScenarioSchema::GetFields(pattern), word);
         auto hint = ExplainSwitch(pattern);
         if (hint.empty() && dot != std::string::npos && pattern == name && name.back() != ']')
         {
@@ -550,7 +551,7 @@ class ShapeCheck
         fields.erase(std::find(fields.begin(), fields.end(), "*"));
         KeepItems(written.entries, [&](ScenarioEntry& entry) {
             const std::string inner = JoinKey(name, entry.key);
-            if (IsAmong(entry.key, fields))
+            if (std::ranges::contains(fields, entry.key))
             {
                 return AddField(entry.key, &entry.value, name, name, map);
             }

@@ -97,7 +97,7 @@ SuggestKey(const std::string& section, const std::string& word, const ScenarioPa
         return "";
     }
     std::erase(fields, "*");
-    if (IsAmong(word, fields)) // the key is known, but an entry takes no dotted keys
+    if (std::ranges::contains(fields, word)) // the key is known, but an entry takes no dotted keys
     {
         const auto map = section.substr(section.rfind('.') + 1);
         return "write it as " + map + ": { " + word + ": ... }";
@@ -152,7 +152,8 @@ SuggestSweep(const std::string& name, const ScenarioValue& value)
     };
     // A text may be a secret.
     if ((key && (!key->IsSweepable() || key->GetForm() == ScenarioForm::TEXT)) ||
-        !IsAmong(name.substr(0, name.find_first_of(".[")), ScenarioSchema::GetFields("")) ||
+        !std::ranges::contains(ScenarioSchema::GetFields(""),
+                               name.substr(0, name.find_first_of(".["))) ||
         IsWithin(name, "sweep") || value.items.size() < 2 ||
         !std::all_of(value.items.begin(), value.items.end(), fits))
     {

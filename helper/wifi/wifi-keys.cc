@@ -11,6 +11,9 @@
 #include "ns3/section-description.h"
 #include "ns3/wifi-rows.h"
 
+#include <algorithm>
+#include <array>
+
 namespace ns3
 {
 namespace iotledger
@@ -41,7 +44,8 @@ HasUnplacedStation(const ValueContext& value, const NodeDescription& stations)
             }
         }
     }
-    return !IsAmong(GetField(value.entry, "background.stations").text, {"", "0"});
+    return !std::ranges::contains(std::array{"", "0"},
+                                  GetField(value.entry, "background.stations").text);
 }
 
 } // namespace

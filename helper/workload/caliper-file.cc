@@ -14,9 +14,11 @@
 #include "ns3/scenario-yaml.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <map>
 #include <set>
+#include <string_view>
 #include <tuple>
 
 namespace ns3
@@ -116,7 +118,9 @@ FindIgnoredKeys(const ScenarioValue& root, const ScenarioValue& test)
     };
     for (const auto& entry : test.entries)
     {
-        if (!IsAmong(entry.key, {"name", "description", "rounds", workersField}) &&
+        if (!std::ranges::contains(
+                std::array<std::string_view, 4>{"name", "description", "rounds", workersField},
+                entry.key) &&
             !hasUsedAnchor(entry.value))
         {
             warn(entry, "test");
@@ -137,7 +141,7 @@ FindIgnoredKeys(const ScenarioValue& root, const ScenarioValue& test)
     }
     for (const auto& entry : root.entries)
     {
-        if (IsAmong(entry.key, {"monitor", "monitors", "observer"}))
+        if (std::ranges::contains(std::array{"monitor", "monitors", "observer"}, entry.key))
         {
             warn(entry, "", "resources.csv has the simulated nodes' resource usage");
         }
@@ -217,7 +221,8 @@ AddIgnoredSettings(const ScenarioEntry& entry,
         AddIgnoredSettings(inner, JoinKey(key, inner.key), settings);
     }
     const bool isImplied =
-        IsAmong(key, {"flow.only.test", "fabric.gateway.enabled"}) && entry.value.text == "true";
+        std::ranges::contains(std::array{"flow.only.test", "fabric.gateway.enabled"}, key) &&
+        entry.value.text == "true";
     if (!entry.value.IsMap() && !isImplied)
     {
         settings.push_back({key, entry.location, {}});
@@ -340,8 +345,10 @@ CheckCaliperSettings(const std::string& workspace)
     for (const auto& entry : GetField(root, "caliper").entries)
     {
         const bool isElsewhere =
-            entry.key == "workspace" && !IsAmong(entry.value.text, {".", "./", workspace});
-        if (IsAmong(entry.key, sections) || isElsewhere)
+            entry.key == "workspace" &&
+            !std::ranges::contains(std::array<std::string_view, 3>{".", "./", workspace},
+                                   entry.value.text);
+        if (std::ranges::contains(sections, entry.key) || isElsewhere)
         {
             AddIgnoredSettings(entry, entry.key, settings);
         }

@@ -12,6 +12,7 @@
 #include "ns3/scenario-yaml.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -102,8 +103,8 @@ UsesDiscovery(const ScenarioValue& organization)
     {
         return !organization.Find("connectionProfile");
     }
-    const bool isTrue = IsAmong(discover->text, {"true", "True", "TRUE"});
-    if (!isTrue && !IsAmong(discover->text, {"false", "False", "FALSE"}))
+    const bool isTrue = std::ranges::contains(std::array{"true", "True", "TRUE"}, discover->text);
+    if (!isTrue && !std::ranges::contains(std::array{"false", "False", "FALSE"}, discover->text))
     {
         RefuseValue(*discover, JoinKey("organizations[]", DISCOVER_FIELD), "true or false");
     }
@@ -169,7 +170,7 @@ AddIgnoredKeys(const ScenarioValue& value, const std::string& name, ScenarioValu
         {
             AddIgnoredKeys(entry.value, key, ignored);
         }
-        else if (!IsAmong(key, read) && entry.value.text != "false" &&
+        else if (!std::ranges::contains(read, key) && entry.value.text != "false" &&
                  std::none_of(ignored.items.begin(), ignored.items.end(), isListed))
         {
             ignored.items.emplace_back(ScenarioValue::MakeScalar(key)).location = entry.location;
@@ -392,7 +393,8 @@ WarnOfIgnoredNetworkKeys(ScenarioPoint& point)
         point.Find(key)->items.front().location,
         CALIPER_NETWORK,
         "no effect on the simulated network: " + ListNames(keys),
-        IsAmong("caliper.sutOptions.mutualTls", keys) ? "set network.tls.mutual" : "")});
+        std::ranges::contains(keys, "caliper.sutOptions.mutualTls") ? "set network.tls.mutual"
+                                                                    : "")});
     point.Erase(key);
 }
 

@@ -386,7 +386,7 @@ RoundReader::CheckKeys(const ScenarioValue& round, const std::string& name)
     const auto& known = m_modules ? calipers : ScenarioSchema::GetFields("workload.rounds[]");
     for (const auto& entry : round.entries)
     {
-        if (!IsAmong(entry.key, known))
+        if (!std::ranges::contains(known, entry.key))
         {
             m_ineffective.ReportUnknown(entry, name, "not read, no effect", known);
         }
@@ -484,7 +484,7 @@ RoundReader::ReadWork(const ScenarioValue& round, const std::string& name, Round
     const std::vector<std::string> known{"module", "arguments"};
     for (const auto& entry : work.entries)
     {
-        if (!IsAmong(entry.key, known))
+        if (!std::ranges::contains(known, entry.key))
         {
             m_ineffective.ReportUnknown(entry, key, "not read, no effect", known);
         }

@@ -38,7 +38,7 @@ CheckEntry(const ScenarioValue& entry, const std::string& name)
     }
     for (const auto& [key, location, value] : entry.entries)
     {
-        if (!IsAmong(key, known))
+        if (!std::ranges::contains(known, key))
         {
             throw ScenarioError(location,
                                 name + "." + key,

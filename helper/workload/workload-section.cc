@@ -88,7 +88,7 @@ CheckClients(const OperationSpec& operation,
     {
         for (const auto& client : ArgumentTemplate(text).GetClientNames())
         {
-            if (!client.starts_with("client") || !IsAmong(client, nodes))
+            if (!client.starts_with("client") || !std::ranges::contains(nodes, client))
             {
                 throw ScenarioError(locations.operation,
                                     locations.operationKey,

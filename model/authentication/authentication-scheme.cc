@@ -332,7 +332,7 @@ AuthenticationScheme::FindGroup(const std::string& name)
 std::size_t
 AuthenticationScheme::AddParty(const std::string& name)
 {
-    if (!IsAmong(name, m_parties))
+    if (!std::ranges::contains(m_parties, name))
     {
         m_parties.push_back(name);
     }

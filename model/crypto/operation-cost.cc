@@ -47,7 +47,8 @@ RefuseOperation(const std::string& name, const CryptoProfile& profile, const Giv
     }
     const auto terms = ReadOperationSum(name, known);
     const auto isKnown = [&known](const CountedOperation& term) {
-        return IsAmong(term.name, known) || IsAmong(OperationName(term.name).base, known);
+        return std::ranges::contains(known, term.name) ||
+               std::ranges::contains(known, OperationName(term.name).base);
     };
     if (std::any_of(terms.begin(), terms.end(), isKnown))
     {
@@ -187,12 +188,12 @@ SuggestOperation(const std::string& unused, const std::vector<std::string>& comp
     for (const auto& operation : computed)
     {
         const auto other = OperationName(operation).base;
-        if (operation != unused && !IsAmong(other, bases))
+        if (operation != unused && !std::ranges::contains(bases, other))
         {
             bases.push_back(other);
         }
     }
-    auto meant = IsAmong(base, bases) ? base : FindOtherSpelling(base, bases);
+    auto meant = std::ranges::contains(bases, base) ? base : FindOtherSpelling(base, bases);
     if (meant.empty() && !entry) // the name of a profile's operation is no misspelling
     {
         meant = FindSimilarName(base, bases);

@@ -7,7 +7,6 @@
 #include "operation-name.h"
 
 #include "ns3/diagnostic-code.h"
-#include "ns3/name-list.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-quantity.h"
 
@@ -106,7 +105,7 @@ ReadOperationTerm(const std::string& text, const std::vector<std::string>& known
         words[0].erase(0, 1); // the multiplication sign of 4xTh
     }
     const auto base = OperationName(words[0]).base;
-    const auto meant = IsAmong(base, known) ? base : FindOtherSpelling(base, known);
+    const auto meant = std::ranges::contains(known, base) ? base : FindOtherSpelling(base, known);
     if (meant.empty() && base.size() > 1 && quantity::FindUnit(base))
     {
         return std::nullopt; // it is a quantity, such as 5ms

@@ -10,10 +10,11 @@
 #include "ns3/boolean.h"
 #include "ns3/class-log.h"
 #include "ns3/mqtt-bridge-connection.h"
-#include "ns3/name-list.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace ns3
@@ -279,11 +280,12 @@ MqttBridge::StartApplication()
     NS_ABORT_MSG_IF(localName.empty() || remoteName.empty() || localName == remoteName,
                     "MqttBridge: LocalName '" << localName << "' and RemoteName '" << remoteName
                                               << "' must be two names");
-    NS_ABORT_MSG_IF(!IsAmong(localSession, {"", "clean", "persistent"}),
+    NS_ABORT_MSG_IF(!std::ranges::contains(std::array{"", "clean", "persistent"}, localSession),
                     "MqttBridge: LocalSession must be clean, persistent or empty");
-    NS_ABORT_MSG_IF(!IsAmong(startType, {"automatic", "lazy", "once", "never"}),
-                    "MqttBridge: StartType must be automatic, lazy, once or never");
-    NS_ABORT_MSG_IF(!IsAmong(notifications, {"none", "local", "both"}),
+    NS_ABORT_MSG_IF(
+        !std::ranges::contains(std::array{"automatic", "lazy", "once", "never"}, startType),
+        "MqttBridge: StartType must be automatic, lazy, once or never");
+    NS_ABORT_MSG_IF(!std::ranges::contains(std::array{"none", "local", "both"}, notifications),
                     "MqttBridge: Notifications must be none, local or both");
     if (cleanSession)
     {

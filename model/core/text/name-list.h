@@ -7,7 +7,6 @@
 #ifndef NAME_LIST_H
 #define NAME_LIST_H
 
-#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -43,12 +42,6 @@ ListKeys(const Map& map)
         names.push_back(entry.first);
     }
     return names;
-}
-
-inline bool
-IsAmong(const std::string& name, const std::vector<std::string>& names)
-{
-    return std::find(names.begin(), names.end(), name) != names.end();
 }
 
 /// @return the dotted key of a field in a map; either may be empty.

@@ -65,7 +65,7 @@ FindMisspeltName(const std::string& name, const std::vector<std::string>& names)
     {
         auto swapped = own;
         std::swap(swapped[i - 1], swapped[i]);
-        if (IsAmong(swapped, simple))
+        if (std::ranges::contains(simple, swapped))
         {
             nearest = swapped;
             edits = 1;

@@ -100,7 +100,7 @@ ListMeantUnits(const std::string& symbol)
     for (const auto& spelling : spellings)
     {
         const auto* unit = quantity::FindUnit(spelling);
-        if (unit && !IsAmong(std::string(unit->name), symbols))
+        if (unit && !std::ranges::contains(symbols, std::string(unit->name)))
         {
             symbols.emplace_back(unit->name);
         }

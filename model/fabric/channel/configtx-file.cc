@@ -16,8 +16,10 @@
 #include "ns3/scenario-yaml.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <tuple>
 #include <utility>
 
@@ -224,7 +226,7 @@ ReadSmartBft(const ConfigtxSection& orderer)
     section.Attempt([&] {
         // The numbers are those of Options.Rotation: 0 unspecified, 1 off, 2 on.
         if (section.Find("LeaderRotation") &&
-            !IsAmong(section.GetText("LeaderRotation"), {"0", "1"}))
+            !std::ranges::contains(std::array{"0", "1"}, section.GetText("LeaderRotation")))
         {
             section.Refuse("LeaderRotation",
                            "1 (off), because leader rotation is not simulated, and Fabric 3.1 does "
@@ -325,7 +327,8 @@ ReadOrderer(const ConfigtxSection& profile, ChannelConfig& config)
                                         "Capabilities"});
     section.Attempt([&] {
         config.ordererType = section.GetText("OrdererType");
-        if (!IsAmong(config.ordererType, {RAFT, "BFT", "solo"}))
+        if (!std::ranges::contains(std::array<std::string_view, 3>{RAFT, "BFT", "solo"},
+                                   config.ordererType))
         {
             section.Refuse("OrdererType",
                            config.ordererType == "kafka"

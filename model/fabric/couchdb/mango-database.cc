@@ -6,8 +6,6 @@
 
 #include "mango-database.h"
 
-#include "ns3/name-list.h"
-
 #include <algorithm>
 #include <boost/algorithm/hex.hpp>
 #include <iterator>
@@ -108,7 +106,8 @@ MangoDatabase::Index::IsUsable(const MangoQuery& query) const
     const auto& columns = definition.fields;
     const auto& sort = query.sort.fields;
     const auto isThere = [&](const std::string& field) {
-        return field == COUCH_ID || IsAmong(field, sort) || query.selector.Requires(field);
+        return field == COUCH_ID || std::ranges::contains(sort, field) ||
+               query.selector.Requires(field);
     };
     auto column = columns.begin();
     while (!sort.empty() && column != columns.end() && *column != sort.front() &&

@@ -6,9 +6,8 @@
 
 #include "mango-query.h"
 
-#include "ns3/name-list.h"
-
 #include <algorithm>
+#include <array>
 #include <sstream>
 #include <stdexcept>
 
@@ -70,7 +69,8 @@ WriteShape(const CouchJson& selector)
     for (auto entry = selector.begin(); entry != selector.end(); ++entry)
     {
         std::string inner = WriteShape(*entry);
-        if (entry->is_array() && IsAmong(entry.key(), {"$and", "$or", "$nor"}))
+        if (entry->is_array() &&
+            std::ranges::contains(std::array{"$and", "$or", "$nor"}, entry.key()))
         {
             inner = "[";
             for (const auto& operand : *entry)
@@ -216,17 +216,17 @@ MangoQuery::MangoQuery(const std::string& text)
                        : entry->is_null() ? ""
                                           : WriteCouchJson(*entry);
         }
-        else if (!IsAmong(key,
-                          {"selector",
-                           "fields",
-                           "limit",
-                           "r",
-                           "conflicts",
-                           "update",
-                           "stable",
-                           "stale",
-                           "execution_stats",
-                           "partition"}))
+        else if (!std::ranges::contains(std::array{"selector",
+                                                   "fields",
+                                                   "limit",
+                                                   "r",
+                                                   "conflicts",
+                                                   "update",
+                                                   "stable",
+                                                   "stale",
+                                                   "execution_stats",
+                                                   "partition"},
+                                        key))
         {
             RefuseCouchRequest("invalid_key", "Invalid key " + key + " for this request.");
         }

@@ -18,12 +18,6 @@ namespace iotledger
 namespace
 {
 
-bool
-HasBroker(const std::vector<int32_t>& brokers, int32_t broker)
-{
-    return std::find(brokers.begin(), brokers.end(), broker) != brokers.end();
-}
-
 } // namespace
 
 QueueReplica::QueueReplica(int32_t broker, Settings settings)
@@ -60,7 +54,7 @@ QueueReplica::Apply(const QueuePartitionState& state, Time now)
         m_epochStart = m_log.GetEnd();
         for (const auto replica : state.replicas)
         {
-            if (replica != m_broker && HasBroker(state.isr, replica))
+            if (replica != m_broker && std::ranges::contains(state.isr, replica))
             {
                 m_followers[replica].caughtUp = now;
             }
@@ -69,8 +63,8 @@ QueueReplica::Apply(const QueuePartitionState& state, Time now)
     for (auto follower = m_followers.begin(); follower != m_followers.end();)
     {
         // One that is out of sync holds nothing up until it fetches again.
-        follower = HasBroker(state.isr, follower->first) ? std::next(follower)
-                                                         : m_followers.erase(follower);
+        follower = std::ranges::contains(state.isr, follower->first) ? std::next(follower)
+                                                                     : m_followers.erase(follower);
     }
     if (IsLeader())
     {
@@ -158,7 +152,7 @@ QueueReplica::CheckFetch(int32_t replica, const QueueFetchRequest::Partition& fe
         answer.error = epoch < m_state.leaderEpoch ? QueueError::FENCED_LEADER_EPOCH
                                                    : QueueError::UNKNOWN_LEADER_EPOCH;
     }
-    else if (!IsLeader() || (replica >= 0 && !HasBroker(m_state.replicas, replica)))
+    else if (!IsLeader() || (replica >= 0 && !std::ranges::contains(m_state.replicas, replica)))
     {
         answer.error = QueueError::NOT_LEADER_OR_FOLLOWER;
     }
@@ -232,8 +226,8 @@ QueueReplica::RaiseHighWatermark(Time now)
             continue;
         }
         const auto follower = GetFollower(replica);
-        if (HasBroker(m_state.isr, replica) || HasBroker(m_proposed, replica) ||
-            IsCaughtUp(follower, now))
+        if (std::ranges::contains(m_state.isr, replica) ||
+            std::ranges::contains(m_proposed, replica) || IsCaughtUp(follower, now))
         {
             committed = std::min(committed, follower.end);
         }
@@ -252,7 +246,7 @@ QueueReplica::ProposeIsr(Time now)
     for (const auto replica : m_state.replicas)
     {
         const auto follower = GetFollower(replica);
-        const bool isInSync = HasBroker(m_state.isr, replica)
+        const bool isInSync = std::ranges::contains(m_state.isr, replica)
                                   ? IsCaughtUp(follower, now)
                                   : follower.end >= std::max(m_highWatermark, m_epochStart);
         if (replica == m_broker || isInSync)
