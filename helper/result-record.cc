@@ -12,6 +12,7 @@
 #include "ns3/scenario-migration.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
+#include "ns3/text-format.h"
 #include "ns3/write-error.h"
 
 #include <cerrno>
@@ -91,7 +92,7 @@ ToJsonObject(const JsonMembers& members, const std::string& separator = ", ")
     std::string json;
     for (const auto& [name, value] : members)
     {
-        json += (json.empty() ? "" : separator) + ToJsonString(name) + ": " + value;
+        json += Format("{}{}: {}", json.empty() ? "" : separator, ToJsonString(name), value);
     }
     return "{" + json + "}";
 }
@@ -140,7 +141,7 @@ WriteRecordFile(const std::string& path, JsonMembers members)
     {
         const std::string reason = std::strerror(errno);
         std::remove(temporary.c_str());
-        throw WriteError("cannot write " + path + ": " + reason);
+        throw WriteError(Format("cannot write {}: {}", path, reason));
     }
 }
 
@@ -196,8 +197,8 @@ RecordProgramRun(const std::string& name,
     std::remove(path.c_str());
     const auto before = FindTableFiles(folder);
     const auto statistics = writeTables();
-    const auto heading = "name: " + ToJsonString(name) +
-                         "\nseed: " + std::to_string(RngSeedManager::GetSeed()) + "\n";
+    const auto heading =
+        Format("name: {}\nseed: {}\n", ToJsonString(name), RngSeedManager::GetSeed());
     WriteRecordFile(
         path,
         {

@@ -13,6 +13,7 @@
 #include "ns3/scenario-yaml.h"
 #include "ns3/stored-files.h"
 #include "ns3/sweep-points.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <functional>
@@ -369,7 +370,7 @@ ReadFirstStep(const ScenarioValue& format)
         !format.text.empty() && format.text.find_first_not_of("0123456789") == std::string::npos;
     RefuseValue(format,
                 "format",
-                "the format of a stored scenario, from 1 to " + std::to_string(GetScenarioFormat()),
+                Format("the format of a stored scenario, from 1 to {}", GetScenarioFormat()),
                 isNumber ? "a higher one needs a later release of iot-ledger"
                          : "the format of the tables is results.format");
 }

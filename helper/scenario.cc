@@ -21,6 +21,7 @@
 #include "ns3/stored-files.h"
 #include "ns3/stored-sweep.h"
 #include "ns3/sweep-defaults.h"
+#include "ns3/text-format.h"
 #include "ns3/unused-values.h"
 
 #include <algorithm>
@@ -270,7 +271,7 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
 std::string
 Scenario::ToYaml() const
 {
-    const auto format = "format: " + std::to_string(GetScenarioFormat()) + "\n";
+    const auto format = Format("format: {}\n", GetScenarioFormat());
     if (GetAxes().empty())
     {
         return format + WriteResolvedYaml(*m_point, m_point->Print());

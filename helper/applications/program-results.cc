@@ -15,6 +15,7 @@
 #include "ns3/rng-seed-manager.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 #include "ns3/wait-recorder.h"
@@ -310,8 +311,8 @@ ProgramResults::Write(const std::string& folder)
     statistics.warnings.insert(statistics.warnings.end(), m_lastWaits.begin(), m_lastWaits.end());
     if (m_underWay > 0)
     {
-        statistics.warnings.push_back("operations that were pending at the end, and have no row: " +
-                                      std::to_string(m_underWay));
+        statistics.warnings.push_back(
+            Format("operations that were pending at the end, and have no row: {}", m_underWay));
     }
     for (auto& warning : m_charges.GetWarnings())
     {

@@ -11,6 +11,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/event-log.h"
 #include "ns3/freezer.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -322,7 +323,7 @@ AuthenticationRecorder::AddEvents(EventLog& events) const
             const auto count = static_cast<uint64_t>(std::count_if(first, m_records.end(), hasIt));
             events.Add(m_settings.layout->FindOwner(first->session).name,
                        "authentications-failed",
-                       std::to_string(count) + ": " + DescribeCause(cause),
+                       Format("{}: {}", count, DescribeCause(cause)),
                        EventFields().Count(count).Cause(cause));
         }
     }

@@ -21,6 +21,7 @@
 #include "ns3/section.h"
 #include "ns3/socket-costs.h"
 #include "ns3/step-ledger.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <array>
@@ -174,8 +175,10 @@ ChooseScheme(ScenarioPoint& point, AuthenticationSettings& settings)
     else if (settings.schemes.count(settings.chosen) == 0)
     {
         point.Refuse(key,
-                     "one of " + ListNames(ListKeys(settings.schemes)) +
-                         (settings.schemes.empty() ? "" : ", ") + tls);
+                     Format("one of {}{}{}",
+                            ListNames(ListKeys(settings.schemes)),
+                            settings.schemes.empty() ? "" : ", ",
+                            tls));
     }
 }
 

@@ -8,6 +8,7 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/omission-list.h"
+#include "ns3/text-format.h"
 
 #include <set>
 #include <utility>
@@ -158,8 +159,8 @@ PartyWiring::ReviewFragments(const std::string& key) const
         {},
         key,
         "the run lost datagrams that IP had fragmented, and one lost fragment loses all others",
-        "to keep the parts that arrive, as DTLS does, set it to " +
-            std::to_string(m_udp->mtu - headers) + "B or less")};
+        Format("to keep the parts that arrive, as DTLS does, set it to {}B or less",
+               m_udp->mtu - headers))};
     if (m_udp->incomplete.ExceedLinuxMemory())
     {
         warnings.push_back(OmissionList::MakeWarning(

@@ -10,6 +10,7 @@
 #include "ns3/operation-cost.h"
 #include "ns3/post-quantum.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-format.h"
 #include "ns3/tls-protocol.h"
 #include "ns3/udp-carrier.h"
 
@@ -120,12 +121,14 @@ CheckTlsTimes(ScenarioPoint& point, const NodeIndex& index, const std::string& p
         {
             if (!profile->WithGivenCosts(host->operations).Has(operation))
             {
-                point.Refuse(key,
-                             "an algorithm with times in the profile " + host->profile,
-                             {},
-                             party + " needs " + std::string(GetCryptoOperationName(operation)) +
-                                 "; set hosts." + host->name +
-                                 ".operations, or add it by calibrate --extend");
+                point.Refuse(
+                    key,
+                    "an algorithm with times in the profile " + host->profile,
+                    {},
+                    Format("{} needs {}; set hosts.{}.operations, or add it by calibrate --extend",
+                           party,
+                           GetCryptoOperationName(operation),
+                           host->name));
             }
         }
     }
@@ -144,8 +147,10 @@ WarnOfUnlikeHosts(ScenarioPoint& point, const std::string& party, const PartyHos
     {
         point.Warn(DiagnosticCode::OTHER,
                    "authentication.parties",
-                   "the nodes of " + party + " have different costs, and the table of " +
-                       "computation costs and the methods describe only " + party + "1");
+                   Format("the nodes of {} have different costs, and the table of computation "
+                          "costs and the methods describe only {}1",
+                          party,
+                          party));
     }
 }
 
@@ -205,8 +210,9 @@ CheckGroupSize(const ScenarioPoint& point, const AuthenticationScheme& scheme)
     {
         RefuseValue(GetField(*point.Find("authentication.parties"), group),
                     "authentication.parties." + group,
-                    "at least " + std::to_string(sizes.at(leader)) + ", so that each " + leader +
-                        " has a member in its group");
+                    Format("at least {}, so that each {} has a member in its group",
+                           sizes.at(leader),
+                           leader));
     }
 }
 

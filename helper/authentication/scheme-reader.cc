@@ -14,6 +14,7 @@
 #include "ns3/scenario-notation.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -207,7 +208,7 @@ class StepReader
             return "to address a group, write all and its party";
         }
         const auto meant = mark.empty() ? "" : FindMisspeltName(party, m_parties);
-        return meant.empty() ? "" : "did you mean '" + mark + meant + "'?";
+        return meant.empty() ? "" : Format("did you mean '{}{}'?", mark, meant);
     }
 
     std::string ReadName(const std::string& field, const std::string& expected) const
@@ -398,8 +399,7 @@ ReadScheme(const ScenarioPoint& point,
         throw ScenarioError(scheme.location,
                             SCHEMES_KEY + scheme.key,
                             flaw->expected,
-                            items.empty() ? scheme.value.text
-                                          : std::to_string(items.size()) + " steps");
+                            items.empty() ? scheme.value.text : Format("{} steps", items.size()));
     }
     if (flaw)
     {

@@ -13,6 +13,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -72,7 +73,7 @@ ReviewRetransmissions(const ScenarioPoint& point, std::vector<Diagnostic>& warni
             DiagnosticCode::OVERRIDDEN,
             point.GetLocation(key),
             key,
-            "authentication.timeout leaves time for only " + std::to_string(inTime) + " of them",
+            Format("authentication.timeout leaves time for only {} of them", inTime),
             "the last one is due after " + quantity::FormatTime(findDue(count))));
     }
 }
@@ -123,8 +124,10 @@ ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
             DiagnosticCode::SHORT_TIMEOUT,
             point.GetLocation(key),
             key,
-            "the steps of " + settings.chosen + " alone take " + quantity::FormatTime(rounded) +
-                ", more than this timeout of " + point.GetText(key),
+            Format("the steps of {} alone take {}, more than this timeout of {}",
+                   settings.chosen,
+                   quantity::FormatTime(rounded),
+                   point.GetText(key)),
             "raise it"));
     }
 }

@@ -11,6 +11,7 @@
 #include "ns3/key-needs.h"
 #include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -107,12 +108,14 @@ WarnOfDefaultTlsTimes(ScenarioPoint& point)
     }
     if (!missing.empty())
     {
-        point.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
-                   "authentication.scheme",
-                   settings.device + " has given times in its steps, but tls takes " +
-                       ListNames(missing, " and ") + " from the default profile " + host.profile,
-                   "give their times in hosts." + settings.device +
-                       ".operations, or set its profile");
+        point.Warn(
+            DiagnosticCode::UNSUITABLE_PROFILE,
+            "authentication.scheme",
+            Format("{} has given times in its steps, but tls takes {} from the default profile {}",
+                   settings.device,
+                   ListNames(missing, " and "),
+                   host.profile),
+            "give their times in hosts." + settings.device + ".operations, or set its profile");
     }
 }
 

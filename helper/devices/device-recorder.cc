@@ -10,6 +10,7 @@
 #include "ns3/name-list.h"
 #include "ns3/scenario-error.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 #include "ns3/trace-handlers.h"
 
@@ -158,9 +159,10 @@ DeviceRecorder::FindColumn(const std::string& name)
     }
     if (!word.Matches(name) || FindNearestName(name, taken).second == 0)
     {
-        throw std::invalid_argument(
-            "expected a column's name of letters, digits and underscores, other than " +
-            ListNames(taken) + ", got '" + name + "'");
+        throw std::invalid_argument(Format(
+            "expected a column's name of letters, digits and underscores, other than {}, got '{}'",
+            ListNames(taken),
+            name));
     }
     m_columns.push_back(name);
     return m_columns.size() - 1;

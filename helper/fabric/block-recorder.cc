@@ -11,6 +11,7 @@
 #include "ns3/fabric-ledger.h"
 #include "ns3/fabric-rows.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
@@ -226,7 +227,7 @@ BlockRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name)
             m_leaders[channel] = leader;
             m_events.Add(leader,
                          "leader-elected",
-                         channel + " term " + std::to_string(term),
+                         Format("{} term {}", channel, term),
                          EventFields().Channel(channel));
         }));
 }
@@ -240,9 +241,11 @@ BlockRecorder::RecordResumption(const std::string& channel, uint64_t number)
     const auto record = [&](const std::string& node, Time since, const std::string& what) {
         m_events.Add(node,
                      "commits-resumed",
-                     channel + " block " + std::to_string(number) + ", " +
-                         std::to_string((block.firstCommit - since).GetSeconds()) + " s after " +
-                         what,
+                     Format("{} block {}, {:f} s after {}",
+                            channel,
+                            number,
+                            (block.firstCommit - since).GetSeconds(),
+                            what),
                      EventFields().Channel(channel).Duration(block.firstCommit - since));
         m_crashes.erase(channel);
         m_elections.erase(channel);

@@ -21,6 +21,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/write-error.h"
 
@@ -177,8 +178,9 @@ class ChaincodePart : public SimulationPart
             if (reason && rejecting.insert(chaincode).second)
             {
                 warn(chaincode,
-                     "unhandled promise rejection (" + *reason + "); see logs/" + name +
-                         ".log in the run's folder");
+                     Format("unhandled promise rejection ({}); see logs/{}.log in the run's folder",
+                            *reason,
+                            name));
             }
         }
     }
@@ -314,7 +316,7 @@ class ChaincodePart : public SimulationPart
         catch (const ProgramError& error)
         {
             throw RunError(DiagnosticCode::CHAINCODE,
-                           NameChaincodeInMessages(spec.name) + ": it " + error.what());
+                           Format("{}: it {}", NameChaincodeInMessages(spec.name), error.what()));
         }
         for (const auto& parameter : spec.parameters.entries)
         {

@@ -13,6 +13,7 @@
 #include "ns3/protobuf-coding.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-tree.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
@@ -124,13 +125,16 @@ CheckArgumentCount(const ScenarioFields& operation, const std::string& chaincode
     {
         return;
     }
-    const auto expected = (takesMore ? "at least " : "") + std::to_string(needed) +
-                          (needed == 1 ? " argument" : " arguments") + " for " + function + "(" +
-                          ListNames(names, ", ") + ")";
-    operation.Warn(DiagnosticCode::ALWAYS_FAILS,
-                   "arguments",
-                   "every call fails, because the chaincode expects " + expected + ", not " +
-                       std::to_string(given));
+    const auto expected = Format("{}{}{} for {}({})",
+                                 takesMore ? "at least " : "",
+                                 needed,
+                                 needed == 1 ? " argument" : " arguments",
+                                 function,
+                                 ListNames(names, ", "));
+    operation.Warn(
+        DiagnosticCode::ALWAYS_FAILS,
+        "arguments",
+        Format("every call fails, because the chaincode expects {}, not {}", expected, given));
 }
 
 } // namespace

@@ -17,6 +17,7 @@
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
@@ -78,7 +79,7 @@ class CollectionReader
         {
             Refuse(*entry.Find("maxPeerCount"),
                    "maxPeerCount",
-                   "at least requiredPeerCount, " + std::to_string(required));
+                   Format("at least requiredPeerCount, {}", required));
         }
         ReadNumber(entry, "blockToLive", 0, UINT64_MAX);
         ReadFlag(entry, "memberOnlyRead");
@@ -205,7 +206,7 @@ class CollectionReader
         const auto read = std::from_chars(value.text.data(), end, number);
         if (read.ec != std::errc() || read.ptr != end || number > most)
         {
-            Refuse(value, field, "a whole number from 0 to " + std::to_string(most));
+            Refuse(value, field, Format("a whole number from 0 to {}", most));
         }
         value.text = std::to_string(number);
         return number;
@@ -373,15 +374,16 @@ CheckMembers(ScenarioPoint& point, const ScenarioValue& entry, const std::string
     if (collection.requiredPeerCount > 0 && collection.requiredPeerCount >= peers)
     {
         const auto needed = std::to_string(collection.requiredPeerCount);
-        point.AddDiagnostics(
-            {{DiagnosticCode::ALWAYS_FAILS,
-              entry.Find("requiredPeerCount")->location,
-              key + ".requiredPeerCount",
-              "",
-              needed,
-              "no member's peer can endorse a write to " + collection.name + ", because it needs " +
-                  needed + " other peers and the members have " + std::to_string(peers) +
-                  " in all"}});
+        point.AddDiagnostics({{DiagnosticCode::ALWAYS_FAILS,
+                               entry.Find("requiredPeerCount")->location,
+                               key + ".requiredPeerCount",
+                               "",
+                               needed,
+                               Format("no member's peer can endorse a write to {}, because it "
+                                      "needs {} other peers and the members have {} in all",
+                                      collection.name,
+                                      needed,
+                                      peers)}});
     }
 }
 

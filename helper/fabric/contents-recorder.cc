@@ -14,6 +14,7 @@
 #include "ns3/fabric-client.h"
 #include "ns3/scenario-error.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 namespace ns3
 {
@@ -75,13 +76,14 @@ ContentsRecorder::AddWarnings(std::vector<Diagnostic>& warnings) const
     {
         if (table->IsTooLarge())
         {
-            auto warning = Diagnostic::Because(
-                DiagnosticCode::LARGE_TABLE,
-                {},
-                "results.ledgerContentsLimit",
-                table->GetName() + ".csv was not written, because it would exceed " +
-                    quantity::FormatSize(m_limit),
-                "raise the limit, or shorten the load");
+            auto warning =
+                Diagnostic::Because(DiagnosticCode::LARGE_TABLE,
+                                    {},
+                                    "results.ledgerContentsLimit",
+                                    Format("{}.csv was not written, because it would exceed {}",
+                                           table->GetName(),
+                                           quantity::FormatSize(m_limit)),
+                                    "raise the limit, or shorten the load");
             warning.value = table->GetName();
             warnings.push_back(warning);
         }

@@ -11,6 +11,7 @@
 #include "ns3/block-hash.h"
 #include "ns3/fabric-proposal.h"
 #include "ns3/signature-policy.h"
+#include "ns3/text-format.h"
 #include "ns3/written-keys.h"
 
 #include <algorithm>
@@ -38,8 +39,9 @@ template <typename Read>
 std::string
 SpellReadVersion(const Read& read)
 {
-    return read.has_version() ? "block " + std::to_string(read.version().block_num()) +
-                                    ", transaction " + std::to_string(read.version().tx_num())
+    return read.has_version() ? Format("block {}, transaction {}",
+                                       read.version().block_num(),
+                                       read.version().tx_num())
                               : "(absent)";
 }
 
@@ -174,8 +176,10 @@ SpellRangeRead(const fabric::RangeQueryInfo& range)
     const auto count = range.has_reads_merkle_hashes()
                            ? std::string("many")
                            : std::to_string(range.raw_reads().kv_reads_size());
-    return "keys read: " + count + ", from " + range.start_key() +
-           (range.end_key().empty() ? "" : " to " + range.end_key());
+    return Format("keys read: {}, from {}{}",
+                  count,
+                  range.start_key(),
+                  range.end_key().empty() ? "" : " to " + range.end_key());
 }
 
 /// Lists the differences of two executions, the most telling first.

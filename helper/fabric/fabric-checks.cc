@@ -16,6 +16,7 @@
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/step-ledger.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 #include "ns3/workload-clients.h"
 
@@ -42,10 +43,10 @@ CheckNames(const ScenarioPoint& point)
     const std::size_t digits = channels == 1 ? 0 : std::to_string(channels).size();
     if (channel.size() + digits > LONGEST || !channelName.Matches(channel))
     {
-        point.Refuse(
-            "fabric.channel",
-            "a lowercase letter, then lowercase letters, digits, dots and hyphens, at most " +
-                std::to_string(LONGEST) + " characters including the channel's number");
+        point.Refuse("fabric.channel",
+                     Format("a lowercase letter, then lowercase letters, digits, dots and hyphens, "
+                            "at most {} characters including the channel's number",
+                            LONGEST));
     }
 }
 
@@ -311,9 +312,9 @@ CheckLedger(ScenarioPoint& point)
     point.Attempt({"workload.workers"}, [&] {
         if (point.GetCount("workload.clients") < ledger.workload.workers)
         {
-            point.Refuse("workload.clients",
-                         "at least as many clients as workers, " +
-                             std::to_string(ledger.workload.workers));
+            point.Refuse(
+                "workload.clients",
+                Format("at least as many clients as workers, {}", ledger.workload.workers));
         }
     });
     point.Attempt({organizations, gateways}, [&] {

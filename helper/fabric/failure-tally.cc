@@ -8,6 +8,7 @@
 
 #include "ns3/event-log.h"
 #include "ns3/remote-error.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -56,15 +57,14 @@ FailureTally::Record(const std::string& round, EventLog& events)
     {
         const std::string reason = failure.error.empty() ? "" : ": " + failure.error;
         const auto [cause, message] = ReadRemoteError(failure.error);
-        events.Add(
-            failure.client,
-            "failed",
-            round + " " + std::to_string(failure.count) + " " + key.first + reason,
-            EventFields()
-                .Round(round)
-                .Count(failure.count)
-                .Code(key.first)
-                .Cause(cause, failure.error, message));
+        events.Add(failure.client,
+                   "failed",
+                   Format("{} {} {}{}", round, failure.count, key.first, reason),
+                   EventFields()
+                       .Round(round)
+                       .Count(failure.count)
+                       .Code(key.first)
+                       .Cause(cause, failure.error, message));
     }
     m_failures.clear();
 }

@@ -11,6 +11,7 @@
 #include "ns3/fabric-ledger.h"
 #include "ns3/ordered-block.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 
 #include <utility>
@@ -188,8 +189,7 @@ LedgerAttacks::Compare(const FabricPeer& peer, const std::string& channel, uint6
         {
             m_events.Add(peer.GetEnvironment().name,
                          "forked",
-                         channel + " block " + std::to_string(number) +
-                             " is not the one that was agreed on",
+                         Format("{} block {} is not the one that was agreed on", channel, number),
                          EventFields().Channel(channel));
         }
         return;
@@ -233,8 +233,7 @@ LedgerAttacks::CompareWritten(const std::string& orderer,
     {
         m_events.Add(orderer,
                      "fork",
-                     channel + " block " + std::to_string(number) + " differs from that of " +
-                         first.orderer,
+                     Format("{} block {} differs from that of {}", channel, number, first.orderer),
                      EventFields().Channel(channel).Peer(first.orderer));
     }
 }

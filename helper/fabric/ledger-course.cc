@@ -10,6 +10,7 @@
 #include "ns3/freezer.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -191,7 +192,7 @@ LedgerCourse::Define(std::size_t channel)
         else
         {
             const auto reason = result.code + (result.error.empty() ? "" : ", " + result.error);
-            Fail("could not be defined on " + m_channels[channel] + " (" + reason + ")");
+            Fail(Format("could not be defined on {} ({})", m_channels[channel], reason));
         }
     });
 }
@@ -242,10 +243,12 @@ LedgerCourse::Initialize()
         else
         {
             const TransactionRequest& request = m_setups.front();
-            m_failure = (request.isInit ? "Init" : request.arguments.front().ToString()) +
-                        " of the chaincode " + request.chaincode + " has failed on " +
-                        request.channel + " (" + result.code +
-                        (result.error.empty() ? "" : ", " + result.error) + ")";
+            m_failure = Format("{} of the chaincode {} has failed on {} ({}{})",
+                               request.isInit ? "Init" : request.arguments.front().ToString(),
+                               request.chaincode,
+                               request.channel,
+                               result.code,
+                               result.error.empty() ? "" : ", " + result.error);
             Simulator::Stop();
         }
     });
@@ -254,8 +257,10 @@ LedgerCourse::Initialize()
 void
 LedgerCourse::Fail(const std::string& what)
 {
-    m_failure = "the chaincode " + m_network->GetChaincode() + " " + what +
-                " after workload.patience, " + quantity::FormatTime(m_patience);
+    m_failure = Format("the chaincode {} {} after workload.patience, {}",
+                       m_network->GetChaincode(),
+                       what,
+                       quantity::FormatTime(m_patience));
     Simulator::Stop();
 }
 
@@ -349,9 +354,11 @@ LedgerCourse::DescribeSlowestPeer() const
         const auto [last, first] = std::minmax_element(peers.begin(), peers.end(), isLower);
         if (isLower(*last, *first))
         {
-            return (*last)->GetEnvironment().name + " to commit block " +
-                   std::to_string((*last)->GetLedger(channel).GetHeight()) + " of " + channel +
-                   " as " + (*first)->GetEnvironment().name + " has";
+            return Format("{} to commit block {} of {} as {} has",
+                          (*last)->GetEnvironment().name,
+                          (*last)->GetLedger(channel).GetHeight(),
+                          channel,
+                          (*first)->GetEnvironment().name);
         }
     }
     return "peers to commit";

@@ -13,6 +13,7 @@
 #include "ns3/event-log.h"
 #include "ns3/fabric-network.h"
 #include "ns3/remote-error.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/utf8.h"
 
@@ -40,29 +41,32 @@ RecordConsensusEvent(EventLog& events,
     {
         events.Add(orderer,
                    "complaint",
-                   channel + " asks for view " + text + ": " + cause,
+                   Format("{} asks for view {}: {}", channel, text, cause),
                    fields.Cause(ReadRemoteError(cause).cause, cause));
     }
     else if (event == "stepped-down")
     {
-        events.Add(orderer, "leader-stepped-down", channel + " term " + text, fields);
+        events.Add(orderer, "leader-stepped-down", Format("{} term {}", channel, text), fields);
     }
     else if (event == "caught-up")
     {
         events.Add(orderer,
                    "caught-up",
-                   channel + " blocks fetched: " + text,
+                   Format("{} blocks fetched: {}", channel, text),
                    fields.Count(number));
     }
     else if (event == "pool-full")
     {
-        events.Add(orderer, "pool-full", channel + " requests in the pool: " + text, fields);
+        events.Add(orderer,
+                   "pool-full",
+                   Format("{} requests in the pool: {}", channel, text),
+                   fields);
     }
     else if (event == "halted")
     {
         events.Add(orderer,
                    "halted",
-                   channel + " block " + text + ": " + cause,
+                   Format("{} block {}: {}", channel, text, cause),
                    fields.Cause(cause));
     }
 }
@@ -75,7 +79,7 @@ WatchOrdererEvents(Ptr<FabricOrderer> orderer, const std::string& name, EventLog
         MakeSink<Text, uint64_t>([&events, name](Text channel, uint64_t count) {
             events.Add(name,
                        "messages-lost",
-                       channel + " " + std::to_string(count) + " acknowledged, not ordered",
+                       Format("{} {} acknowledged, not ordered", channel, count),
                        EventFields().Channel(channel).Count(count));
         }));
     orderer->TraceConnectWithoutContext(
@@ -93,8 +97,10 @@ WatchPrivateData(Ptr<FabricPeer> peer, const std::string& name, EventLog& events
         "PrivateDataAwaited",
         MakeSink<Text, uint64_t, uint32_t, Time>(
             [&events, name](Text channel, uint64_t block, uint32_t missing, Time waited) {
-                auto detail = channel + " block " + std::to_string(block) + " waited " +
-                              std::to_string(waited.GetSeconds()) + " s for private data";
+                auto detail = Format("{} block {} waited {:f} s for private data",
+                                     channel,
+                                     block,
+                                     waited.GetSeconds());
                 if (missing == 0)
                 {
                     events.Add(name,
@@ -105,7 +111,7 @@ WatchPrivateData(Ptr<FabricPeer> peer, const std::string& name, EventLog& events
                 }
                 events.Add(name,
                            "private-data-missing",
-                           detail + "; write sets still missing: " + std::to_string(missing),
+                           Format("{}; write sets still missing: {}", detail, missing),
                            EventFields().Channel(channel).Count(missing).Duration(waited));
             }));
     peer->TraceConnectWithoutContext(
@@ -113,7 +119,7 @@ WatchPrivateData(Ptr<FabricPeer> peer, const std::string& name, EventLog& events
         MakeSink<Text, uint32_t>([&events, name](Text channel, uint32_t count) {
             events.Add(name,
                        "private-data-reconciled",
-                       channel + " write sets fetched: " + std::to_string(count),
+                       Format("{} write sets fetched: {}", channel, count),
                        EventFields().Channel(channel).Count(count));
         }));
 }
@@ -132,7 +138,7 @@ WatchPeerEvents(Ptr<FabricPeer> peer, const std::string& name, EventLog& events)
                         fabric::TxValidationCode_Name(static_cast<fabric::TxValidationCode>(code));
                     events.Add(name,
                                "rejected",
-                               channel + " block " + std::to_string(number) + ": " + reason,
+                               Format("{} block {}: {}", channel, number, reason),
                                EventFields().Channel(channel).Code(reason));
                 }
             }));
@@ -142,7 +148,7 @@ WatchPeerEvents(Ptr<FabricPeer> peer, const std::string& name, EventLog& events)
             // A real program may name any channel, also one that looks like a formula.
             events.Add(name,
                        "refused",
-                       "channel " + channel + ": " + reason,
+                       Format("channel {}: {}", channel, reason),
                        EventFields().Channel(channel).Cause(reason));
         }));
     peer->TraceConnectWithoutContext(
@@ -152,8 +158,7 @@ WatchPeerEvents(Ptr<FabricPeer> peer, const std::string& name, EventLog& events)
                 const auto orderer = endpoint.substr(0, endpoint.rfind(':'));
                 events.Add(name,
                            "censorship-suspected",
-                           channel + " block " + std::to_string(number) + " has not come from " +
-                               orderer,
+                           Format("{} block {} has not come from {}", channel, number, orderer),
                            EventFields().Channel(channel).Peer(orderer).Duration(waited));
             }));
     peer->TraceConnectWithoutContext(
@@ -163,7 +168,7 @@ WatchPeerEvents(Ptr<FabricPeer> peer, const std::string& name, EventLog& events)
             const auto reason = DescribeCause(halt.cause, QuoteText(halt.detail, LONGEST));
             events.Add(name,
                        halt.isPanic ? "peer-panicked" : "commits-aborted",
-                       halt.channel + " block " + std::to_string(halt.block) + ": " + reason,
+                       Format("{} block {}: {}", halt.channel, halt.block, reason),
                        EventFields().Channel(halt.channel).Cause(halt.cause, reason));
         }));
     peer->TraceConnectWithoutContext(
@@ -171,7 +176,7 @@ WatchPeerEvents(Ptr<FabricPeer> peer, const std::string& name, EventLog& events)
         MakeSink<Text, uint64_t, Text>([&events, name](Text channel, uint64_t number, Text reason) {
             events.Add(name,
                        "refused",
-                       channel + " block " + std::to_string(number) + ": " + reason,
+                       Format("{} block {}: {}", channel, number, reason),
                        EventFields().Channel(channel).Cause(reason));
         }));
 }

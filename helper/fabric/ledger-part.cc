@@ -31,6 +31,7 @@
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/text-format.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
 
@@ -526,7 +527,7 @@ LedgerPart::ChangeConsenters(const NodeFault& fault, bool adds, int64_t stream)
                 const auto count = leader->CountVoters(channel);
                 m_network.events.Add(node,
                                      adds ? "consenter-added" : "consenter-removed",
-                                     channel + " consenters: " + std::to_string(count),
+                                     Format("{} consenters: {}", channel, count),
                                      EventFields().Channel(channel).Count(count));
             }
             else

@@ -15,6 +15,7 @@
 #include "ns3/fabric-rows.h"
 #include "ns3/ledger-events.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/utf8.h"
 
@@ -248,8 +249,12 @@ LedgerRecorder::RecordGuests(const std::string& peer,
         const auto function = SpellExcerpt(call.function, 0, LONGEST);
         m_events.Add(peer,
                      "guest-invalid",
-                     channel + " block " + std::to_string(block.header().number()) + ": " + code +
-                         " in " + function + " by " + client,
+                     Format("{} block {}: {} in {} by {}",
+                            channel,
+                            block.header().number(),
+                            code,
+                            function,
+                            client),
                      EventFields().Channel(channel).Code(code));
         if (const auto found = m_found.extract(call.id))
         {

@@ -12,6 +12,7 @@
 #include "ns3/gossip-spread.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -83,8 +84,7 @@ ChooseMembership(ScenarioPoint& point)
     point.SetDefault(MEMBERSHIP_KEY, "load");
     point.Warn(DiagnosticCode::SURPRISING_VALUE,
                MEMBERSHIP_KEY,
-               "load by default, because there are more than " + std::to_string(most) +
-                   " peers and orderers",
+               Format("load by default, because there are more than {} peers and orderers", most),
                "set it, so that smaller networks have the same model");
 }
 
@@ -102,26 +102,29 @@ CheckServers(const ScenarioPoint& point)
     const uint64_t channels = point.GetCount("fabric.channels");
     const uint64_t organizations = point.Get<LedgerSettings>().organizations.size();
     const uint64_t most = std::max(connected, MOST_COPIES / organizations / channels);
-    const auto onChannels = channels == 1 ? "" : " on " + std::to_string(channels) + " channels";
+    const auto onChannels = channels == 1 ? "" : Format(" on {} channels", channels);
     if (CountPeers(point) > MOST_PEERS)
     {
         point.Refuse("fabric.organizations",
-                     "at most " + std::to_string(MOST_PEERS) + " peers in all",
+                     Format("at most {} peers in all", MOST_PEERS),
                      std::to_string(CountPeers(point)));
     }
     if (servers > most)
     {
         point.Refuse("fabric",
-                     "at most " + std::to_string(most) + " peers and orderers with " +
-                         std::to_string(organizations) +
-                         (organizations == 1 ? " organization" : " organizations") + onChannels,
+                     Format("at most {} peers and orderers with {}{}{}",
+                            most,
+                            organizations,
+                            organizations == 1 ? " organization" : " organizations",
+                            onChannels),
                      std::to_string(servers));
     }
     if (ExchangesMessages(point) && IsTooLargeForMessages(point))
     {
         point.Refuse(MEMBERSHIP_KEY,
-                     "load, because there are more than " + std::to_string(connected) +
-                         " peers and orderers" + onChannels);
+                     Format("load, because there are more than {} peers and orderers{}",
+                            connected,
+                            onChannels));
     }
 }
 

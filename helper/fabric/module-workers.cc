@@ -14,6 +14,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/workload-clients.h"
 #include "ns3/write-error.h"
 
@@ -75,8 +76,9 @@ MakeScratchFolder()
     auto path = (std::filesystem::canonical(parent, error) / "iot-ledger-caliper-XXXXXX").string();
     if (error || !mkdtemp(path.data()))
     {
-        throw ProgramError("cannot create a folder in " + parent + ": " +
-                           (error ? error.message() : std::strerror(errno)));
+        throw ProgramError(Format("cannot create a folder in {}: {}",
+                                  parent,
+                                  error ? error.message() : std::strerror(errno)));
     }
     return path;
 }
@@ -205,8 +207,9 @@ ModuleWorkers::SubmitTransaction(uint32_t worker)
         ++m_workers[worker].idleTurns > MOST_IDLE_TURNS)
     {
         Fail(worker,
-             "submitTransaction was called " + std::to_string(MOST_IDLE_TURNS) +
-                 " times in a row without a request, so the round cannot reach its txNumber");
+             Format("submitTransaction was called {} times in a row without a request, so the "
+                    "round cannot reach its txNumber",
+                    MOST_IDLE_TURNS));
     }
     Tell(worker, {{"type", "submit"}});
 }
@@ -443,8 +446,9 @@ ModuleWorkers::HandleAnswer(uint32_t worker, const nlohmann::json& answer)
             Diagnostic::Because(DiagnosticCode::WORKLOAD_MODULE,
                                 {},
                                 "",
-                                DescribePlace(worker) + ": cleanupWorkloadModule failed: " +
-                                    WithoutScratch(answer.at("warning").get<std::string>())));
+                                Format("{}: cleanupWorkloadModule failed: {}",
+                                       DescribePlace(worker),
+                                       WithoutScratch(answer.at("warning").get<std::string>()))));
     }
     SetTimer(worker, answer);
     if (answer.contains("batches"))
@@ -568,14 +572,17 @@ ModuleWorkers::WithoutScratch(std::string text) const
 std::string
 ModuleWorkers::DescribePlace(uint32_t worker) const
 {
-    return "workload module " + m_counted->round.module + ", round " + m_counted->round.label +
-           ", worker " + std::to_string(worker);
+    return Format("workload module {}, round {}, worker {}",
+                  m_counted->round.module,
+                  m_counted->round.label,
+                  worker);
 }
 
 void
 ModuleWorkers::Fail(uint32_t worker, const std::string& reason)
 {
-    m_failure = DescribePlace(worker) + ": " + WithoutScratch(reason) + GetLastLogLines(m_log);
+    m_failure =
+        Format("{}: {}{}", DescribePlace(worker), WithoutScratch(reason), GetLastLogLines(m_log));
     Stop();
     Simulator::Stop();
 }

@@ -10,6 +10,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/sweep-defaults.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -137,8 +138,9 @@ ShareDefaults(ScenarioPoint& point,
         !IsGiven(point, BFT_INTERVAL) &&
         point.GetTime(BATCH_TIMEOUT) != point.GetTime(BFT_INTERVAL))
     {
-        warn("BFT does not read " + BATCH_TIMEOUT + ", and cuts a block after " +
-                 point.GetText(BFT_INTERVAL),
+        warn(Format("BFT does not read {}, and cuts a block after {}",
+                    BATCH_TIMEOUT,
+                    point.GetText(BFT_INTERVAL)),
              "for equal timers, also set " + BFT_INTERVAL);
     }
 }
@@ -156,8 +158,10 @@ CheckRelease(const ScenarioPoint& point)
             versions.append(versions.empty() ? "" : " or ").append(other);
         }
         point.Refuse(VERSION,
-                     versions + ", because Fabric " + version + " has no OrdererType " +
-                         point.GetText(TYPE));
+                     Format("{}, because Fabric {} has no OrdererType {}",
+                            versions,
+                            version,
+                            point.GetText(TYPE)));
     }
 }
 
@@ -172,9 +176,9 @@ CheckOrder(const ScenarioPoint& point, const std::string& shorter, const std::st
     }
     if (point.FindWritten(BFT + shorter))
     {
-        point.Refuse(BFT + shorter, "at most " + longer + ", " + point.GetText(BFT + longer));
+        point.Refuse(BFT + shorter, Format("at most {}, {}", longer, point.GetText(BFT + longer)));
     }
-    point.Refuse(BFT + longer, "at least " + shorter + ", " + point.GetText(BFT + shorter));
+    point.Refuse(BFT + longer, Format("at least {}, {}", shorter, point.GetText(BFT + shorter)));
 }
 
 void

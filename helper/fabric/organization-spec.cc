@@ -11,6 +11,7 @@
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
@@ -206,7 +207,7 @@ ReadOrganizations(const ScenarioFields& scenario)
     if (entries.empty() || entries.size() > MOST_ORGANIZATIONS)
     {
         scenario.Refuse("fabric.organizations",
-                        "from 1 to " + std::to_string(MOST_ORGANIZATIONS) + " organizations",
+                        Format("from 1 to {} organizations", MOST_ORGANIZATIONS),
                         std::to_string(entries.size()));
     }
     std::vector<OrganizationSpec> organizations;

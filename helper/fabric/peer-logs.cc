@@ -8,6 +8,7 @@
 
 #include "ns3/fabric-network.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/write-error.h"
 
@@ -51,18 +52,21 @@ PeerLogs::Watch(FabricPeer& peer, std::string& log) const
                                                       uint32_t transactions,
                                                       Time validation,
                                                       Time commit) {
-        const auto block = " block [" + std::to_string(number) + "] ";
+        const auto block = Format(" block [{}] ", number);
         Add(log,
             validated->at(channel),
             "committer.txvalidator",
             "Validate",
-            "[" + channel + "] Validated" + block + "in " + whole(validation));
+            Format("[{}] Validated{}in {}", channel, block, whole(validation)));
         Add(log,
             Simulator::Now(),
             "kvledger",
             "commit",
-            "[" + channel + "] Committed" + block + "with " + std::to_string(transactions) +
-                " transaction(s) in " + whole(commit));
+            Format("[{}] Committed{}with {} transaction(s) in {}",
+                   channel,
+                   block,
+                   transactions,
+                   whole(commit)));
     };
     peer.TraceConnectWithoutContext("BlockTimed",
                                     MakeSink<Text, uint64_t, uint32_t, Time, Time>(timed));
@@ -74,8 +78,11 @@ PeerLogs::Watch(FabricPeer& peer, std::string& log) const
                     Simulator::Now(),
                     "endorser",
                     "callChaincode",
-                    "finished chaincode: " + chaincode + " duration: " + whole(duration) +
-                        " channel=" + channel + " txID=" + transaction.substr(0, 8));
+                    Format("finished chaincode: {} duration: {} channel={} txID={}",
+                           chaincode,
+                           whole(duration),
+                           channel,
+                           transaction.substr(0, 8)));
             }));
     peer.TraceConnectWithoutContext(
         "CallAnswered",
@@ -85,9 +92,12 @@ PeerLogs::Watch(FabricPeer& peer, std::string& log) const
                 Simulator::Now(),
                 "comm.grpc.server",
                 "func1",
-                "unary call completed grpc.service=" + method.substr(1, slash - 1) +
-                    " grpc.method=" + method.substr(slash + 1) + " grpc.code=" + code +
-                    " grpc.call_duration=" + std::to_string(duration.GetSeconds() * 1e3) + "ms");
+                Format("unary call completed grpc.service={} grpc.method={} grpc.code={} "
+                       "grpc.call_duration={:f}ms",
+                       method.substr(1, slash - 1),
+                       method.substr(slash + 1),
+                       code,
+                       duration.GetSeconds() * 1e3));
         }));
 }
 
@@ -104,8 +114,12 @@ PeerLogs::Add(std::string& log,
     gmtime_r(&seconds, &utc);
     std::array<char, 32> date{};
     std::strftime(date.data(), date.size(), "%F %T.", &utc);
-    log += date.data() + std::to_string(1000 + milliseconds % 1000).substr(1) + " UTC INFO [" +
-           logger + "] " + function + " -> " + message + "\n";
+    log += Format("{}{:03} UTC INFO [{}] {} -> {}\n",
+                  date.data(),
+                  milliseconds % 1000,
+                  logger,
+                  function,
+                  message);
 }
 
 void
@@ -121,7 +135,7 @@ PeerLogs::Write(const std::string& folder) const
         file.close();
         if (!file)
         {
-            throw WriteError(path.string() + ": cannot write: " + std::strerror(errno));
+            throw WriteError(Format("{}: cannot write: {}", path.string(), std::strerror(errno)));
         }
     }
 }

@@ -20,6 +20,7 @@
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 #include "ns3/step-ledger.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <map>
@@ -82,8 +83,10 @@ WarnOfServerLink(ScenarioPoint& point, const std::string& field)
     point.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
                key,
                "the ledger's peers and orderers get this " + field + " too",
-               "to give it to one party only, move it to network.links: [{ nodes: \"PARTY*\", " +
-                   field + ": " + point.GetText(key) + " }]");
+               Format("to give it to one party only, move it to network.links: [{{ nodes: "
+                      "\"PARTY*\", {}: {} }}]",
+                      field,
+                      point.GetText(key)));
 }
 
 /// Warns if the peers get a slow or lossy `network.link`, which among the parties only devices

@@ -8,6 +8,7 @@
 
 #include "ns3/caliper-network.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <map>
@@ -207,10 +208,10 @@ CheckIdentities(const ScenarioPoint& point)
         if (msps[client] != msps[owners[client]])
         {
             point.Refuse("workload.identities",
-                         "identities whose clients connect to one organization's peers, unlike "
-                         "client" +
-                             std::to_string(owners[client] + 1) + " and client" +
-                             std::to_string(client + 1));
+                         Format("identities whose clients connect to one organization's peers, "
+                                "unlike client{} and client{}",
+                                owners[client] + 1,
+                                client + 1));
         }
     }
 }

@@ -10,6 +10,7 @@
 #include "ns3/mtp-topic.h"
 #include "ns3/random-bytes.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/tls-transport.h"
 #include "ns3/trace-handlers.h"
 
@@ -60,7 +61,7 @@ KeyAttacks::KeyAttacks(KeyNetwork& network, KeyOperationTracker& operations)
                                  attacker,
                                  node,
                                  isTaken,
-                                 message + " sent again by " + attacker);
+                                 Format("{} sent again by {}", message, attacker));
       })
 {
 }
@@ -271,9 +272,10 @@ KeyAttacks::FinishFlood(Attacker& attacker)
     {
         attacker.flood->Stop();
     }
-    const auto taken = Counted(attacker.taken, attacker.flood ? "messages" : "connections") +
-                       " of " + attacker.environment->name + " taken";
-    const auto refused = attacker.flood ? "" : "; " + std::to_string(attacker.refused) + " refused";
+    const auto taken = Format("{} of {} taken",
+                              Counted(attacker.taken, attacker.flood ? "messages" : "connections"),
+                              attacker.environment->name);
+    const auto refused = attacker.flood ? "" : Format("; {} refused", attacker.refused);
     RecordOutcome(attacker, attacker.taken > 0 && attacker.refused == 0, taken + refused);
 }
 
@@ -316,8 +318,9 @@ KeyAttacks::HandleClosed(Attacker& attacker, const std::string& clientId, bool w
         attacker.isFlooding = false;
         RecordOutcome(attacker,
                       false,
-                      clientId + " is not let in" +
-                          (attacker.alert.empty() ? "" : ": " + attacker.alert));
+                      Format("{} is not let in{}",
+                             clientId,
+                             attacker.alert.empty() ? "" : ": " + attacker.alert));
     }
     else if (attacker.isFlooding)
     {
@@ -349,8 +352,9 @@ KeyAttacks::HandleRegistered(uint32_t device, uint32_t /* receivers */)
         {
             RecordOutcome(attacker,
                           true,
-                          mtptopic::ClientId(device) + " is registered: made up by " +
-                              attacker.environment->name);
+                          Format("{} is registered: made up by {}",
+                                 mtptopic::ClientId(device),
+                                 attacker.environment->name));
         }
     }
 }

@@ -11,6 +11,7 @@
 #include "ns3/post-quantum.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
@@ -324,7 +325,7 @@ KeyExperiment::GetAwaited() const
     }
     if (m_phase == Phase::ROUNDS)
     {
-        return "round " + std::to_string(m_round) + " of " + std::to_string(m_rounds) + " to end";
+        return Format("round {} of {} to end", m_round, m_rounds);
     }
     if (m_absent == 0)
     {
@@ -332,8 +333,9 @@ KeyExperiment::GetAwaited() const
     }
     const auto first = std::find(m_isAbsent.begin(), m_isAbsent.end(), true) - m_isAbsent.begin();
     const auto others = m_absent - 1;
-    return mtptopic::ClientId(m_devices[first]->GetNumber()) +
-           (others > 0 ? " and " + std::to_string(others) + " more" : "") + " to connect";
+    return Format("{}{} to connect",
+                  mtptopic::ClientId(m_devices[first]->GetNumber()),
+                  others > 0 ? Format(" and {} more", others) : "");
 }
 
 void

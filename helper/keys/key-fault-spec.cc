@@ -10,6 +10,7 @@
 #include "ns3/node-fault.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <array>
@@ -142,7 +143,7 @@ ReadDevice(const ScenarioValue& value, const std::string& key, uint32_t devices)
     const auto number = value.IsScalar() ? quantity::ParseCount(value.text) : std::nullopt;
     if (!number || *number < 1 || *number > devices)
     {
-        RefuseValue(value, key, "the number of a device, from 1 to " + std::to_string(devices));
+        RefuseValue(value, key, Format("the number of a device, from 1 to {}", devices));
     }
     return static_cast<uint32_t>(*number);
 }
@@ -189,12 +190,13 @@ ReadFaults(const ScenarioFields& scenario, uint32_t devices, const std::vector<s
         const auto most = isSybil ? MAX_CONNECTIONS : unnamed;
         if (fault.devices.Of(devices) > most)
         {
-            scenario.Refuse("faults[].devices",
-                            "at most " + std::to_string(most) +
-                                (isSybil
-                                     ? " fake devices, one for each port of the attacker's machine"
-                                     : ", the devices that no fault names"),
-                            fault.devices.ToText());
+            scenario.Refuse(
+                "faults[].devices",
+                Format("at most {}{}",
+                       most,
+                       isSybil ? " fake devices, one for each port of the attacker's machine"
+                               : ", the devices that no fault names"),
+                fault.devices.ToText());
         }
     }
     return faults;

@@ -9,6 +9,7 @@
 #include "ns3/missed-events.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -173,9 +174,9 @@ KeyFaults::CompromiseBroker(const Fault& fault)
         m_forger = CreateObject<AnswerForger>();
         m_forger->Install(m_network.GetMqtt().GetBroker(), m_network.GetRegistry());
     }
-    std::string detail = "tells " +
-                         std::string(fault.victims.empty() ? "all devices" : "some devices") +
-                         " a wrong key of " + deception.target.GetName();
+    std::string detail = Format("tells {} a wrong key of {}",
+                                fault.victims.empty() ? "all devices" : "some devices",
+                                deception.target.GetName());
     m_events.BeginFault(mtptopic::BROKER, "compromise");
     m_events.Add(mtptopic::BROKER,
                  "compromise",

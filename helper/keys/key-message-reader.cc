@@ -9,6 +9,7 @@
 #include "ns3/mtp-message.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/sscp-message.h"
+#include "ns3/text-format.h"
 
 #include <vector>
 
@@ -113,8 +114,9 @@ class Describer
         const bool isProtected = std::holds_alternative<HybridSealed>(message.key);
         return {"topic-private",
                 "",
-                std::string(isProtected ? "encrypted " : "") + "private key of " +
-                    GetName(KeyOwner::Topic(message.topic)),
+                Format("{}private key of {}",
+                       isProtected ? "encrypted " : "",
+                       GetName(KeyOwner::Topic(message.topic))),
                 "topic-subscribe"};
     }
 
@@ -135,7 +137,7 @@ class Describer
     std::string DescribeKeys(const std::vector<KeyOwner>& owners) const
     {
         return owners.size() == 1 ? KeyOf(GetName(owners.front()))
-                                  : std::to_string(owners.size()) + " keys";
+                                  : Format("{} keys", owners.size());
     }
 
     std::map<uint32_t, std::string>& m_topics;

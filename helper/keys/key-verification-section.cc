@@ -19,6 +19,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
 #include "ns3/sscp-message.h"
+#include "ns3/text-format.h"
 #include "ns3/timer-list.h"
 
 #include <algorithm>
@@ -55,13 +56,13 @@ ReadDrawnTopics(ScenarioFields& scenario, uint32_t devices)
     const uint64_t each = std::min(topics.subscribersPerTopic, devices);
     if (devices != UINT32_MAX && topics.count * each > MOST_SUBSCRIPTIONS)
     {
-        scenario.Refuse(KEYS + "topics.count",
-                        "at most " + std::to_string(MOST_SUBSCRIPTIONS / each) + " with " +
-                            std::to_string(each) + " subscribers each");
+        scenario.Refuse(
+            KEYS + "topics.count",
+            Format("at most {} with {} subscribers each", MOST_SUBSCRIPTIONS / each, each));
     }
     if (topics.subscribersPerTopic != TopicSettings::ALL && topics.subscribersPerTopic > devices)
     {
-        scenario.Refuse(key, "at most as many as there are devices, " + std::to_string(devices));
+        scenario.Refuse(key, Format("at most as many as there are devices, {}", devices));
     }
     return topics;
 }
@@ -238,7 +239,7 @@ CheckKeySizes(ScenarioPoint& point, const KeySettings& settings)
         if (use.bits < fewest)
         {
             point.Refuse(use.key,
-                         "at least " + std::to_string(fewest) + " with " + aes,
+                         Format("at least {} with {}", fewest, aes),
                          {},
                          "RSA-OAEP has no room for the AES key");
         }
@@ -268,7 +269,7 @@ CheckBridges(const ScenarioPoint& point, const KeySettings& settings)
     {
         if (point.GetCount(key) > 0 && point.GetText(KEYS + name) == value)
         {
-            point.Refuse(key, "0 with " + KEYS + name + ": " + value);
+            point.Refuse(key, Format("0 with {}{}: {}", KEYS, name, value));
         }
     }
 }
@@ -390,8 +391,10 @@ class KeyVerificationSection : public Section
         {
             point.Warn(DiagnosticCode::UNUSED_ENTRIES,
                        KEYS + "pairs",
-                       "there are " + std::to_string(pairs) + ", one for each round, but " + KEYS +
-                           "rounds is " + point.GetText(KEYS + "rounds"));
+                       Format("there are {}, one for each round, but {}rounds is {}",
+                              pairs,
+                              KEYS,
+                              point.GetText(KEYS + "rounds")));
         }
         point.GetSettings<BrokerMessages>().Add(point.GetSize(KEYS + "payload"),
                                                 point.GetText("mqtt.qos"));
@@ -483,8 +486,8 @@ ReadTopics(ScenarioFields& scenario, uint32_t devices)
         if (!sscptopic::IsName(name))
         {
             entry.Refuse("name",
-                         "a topic name of MQTT without wildcards, at most " +
-                             std::to_string(sscptopic::MAX_NAME) + " bytes");
+                         Format("a topic name of MQTT without wildcards, at most {} bytes",
+                                sscptopic::MAX_NAME));
         }
         if (!names.insert(name).second)
         {

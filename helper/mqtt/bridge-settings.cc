@@ -14,6 +14,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/string.h"
+#include "ns3/text-format.h"
 #include "ns3/timer-list.h"
 #include "ns3/uinteger.h"
 
@@ -94,9 +95,7 @@ BridgeSettings::List(const ScenarioFields& scenario)
     {
         if (bridges.size() == BridgeLayout::MOST_BRIDGES)
         {
-            scenario.Refuse("mqtt.bridges",
-                            "at most " + std::to_string(bridges.size()) + " bridges",
-                            "more");
+            scenario.Refuse("mqtt.bridges", Format("at most {} bridges", bridges.size()), "more");
         }
         bridges.push_back({scenario, entry});
     }

@@ -7,6 +7,7 @@
 #include "broker-events.h"
 
 #include "ns3/cause-code.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 
 #include <iterator>
@@ -164,7 +165,7 @@ BrokerEvents::HandleDropped(const std::string& clientId, const MqttPublish& publ
     {
         m_events.Add(m_node,
                      "message-dropped",
-                     "of " + publish.topic + " for " + DescribeClient(clientId),
+                     Format("of {} for {}", publish.topic, DescribeClient(clientId)),
                      EventFields(m_dropFields).Peer(clientId).Count(1));
     }
 }
@@ -182,14 +183,14 @@ BrokerEvents::RecordWindows()
         {
             m_events.Add(m_node,
                          "window-full",
-                         std::to_string(totals.heldBack) + " held back",
+                         Format("{} held back", totals.heldBack),
                          EventFields().Count(totals.heldBack).Cause(key));
         }
         if (totals.exceeded > 0)
         {
             m_events.Add(m_node,
                          "window-exceeded",
-                         std::to_string(totals.exceeded) + " sent beyond the limit",
+                         Format("{} sent beyond the limit", totals.exceeded),
                          EventFields().Count(totals.exceeded).Cause(key));
         }
     }
@@ -203,15 +204,14 @@ BrokerEvents::Finish()
     {
         m_events.Add(m_node,
                      "backlog-overflow",
-                     std::to_string(m_overflows) + " dropped, " + std::to_string(m_syns) +
-                         " of them SYNs",
+                     Format("{} dropped, {} of them SYNs", m_overflows, m_syns),
                      EventFields().Count(m_overflows));
     }
     for (const auto& [key, count] : m_restricted)
     {
         if (count > 1)
         {
-            const auto more = ", " + std::to_string(count - 1) + " more";
+            const auto more = Format(", {} more", count - 1);
             RecordRestricted(key.first, key.second, more, count - 1);
         }
     }
@@ -221,8 +221,7 @@ BrokerEvents::Finish()
         {
             m_events.Add(m_node,
                          "message-dropped",
-                         std::to_string(dropped - MOST_TOLD) + " more for " +
-                             DescribeClient(clientId),
+                         Format("{} more for {}", dropped - MOST_TOLD, DescribeClient(clientId)),
                          EventFields(m_dropFields).Peer(clientId).Count(dropped - MOST_TOLD));
         }
     }

@@ -10,6 +10,7 @@
 #include "ns3/mosquitto-options.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/name-list.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -138,7 +139,7 @@ class MosquittoBridgeReader
         {
             if (option->GetNumber() < minimum)
             {
-                m_import.Warn(*option, "mosquitto raises this to " + std::to_string(minimum));
+                m_import.Warn(*option, Format("mosquitto raises this to {}", minimum));
             }
             PutNumber(mapping.key, std::max(option->GetNumber(), minimum), *option);
         }
@@ -203,7 +204,7 @@ class MosquittoBridgeReader
                               "a topic in quotes");
             return std::nullopt;
         }
-        if (MqttBridgeTopic::Parse("topic " + words[0] + rest))
+        if (MqttBridgeTopic::Parse(Format("topic {}{}", words[0], rest)))
         {
             return words[0] + rest;
         }
@@ -280,11 +281,11 @@ class MosquittoBridgeReader
         if (words.size() == 1 && m_import.IsBefore("2.0.15"))
         {
             const auto seconds = std::to_string(base);
-            m_import.Warn(*option,
-                          "before release 2.0.15, mosquitto keeps its backoff of 5 to 30 s if "
-                          "there is only one number",
-                          "write 'restart_timeout " + seconds + " " + seconds +
-                              "', or set mqtt.mosquitto");
+            m_import.Warn(
+                *option,
+                "before release 2.0.15, mosquitto keeps its backoff of 5 to 30 s if "
+                "there is only one number",
+                Format("write 'restart_timeout {} {}', or set mqtt.mosquitto", seconds, seconds));
             return;
         }
         PutNumber("reconnectDelay", base, *option);

@@ -10,6 +10,7 @@
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
+#include "ns3/text-format.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
@@ -81,8 +82,9 @@ MosquittoImport::FindFile(const MosquittoOption& option, const std::string& cons
         const bool isPath = text.find('/') != std::string::npos &&
                             text.find_first_of(" \t:$=") == std::string::npos;
         LeaveOut(&option,
-                 (isPath ? "'" + QuoteText(text) + "'" : "it") + " was not found, so " +
-                     consequence + "; copy it into the folder of the configuration",
+                 Format("{} was not found, so {}; copy it into the folder of the configuration",
+                        isPath ? "'" + QuoteText(text) + "'" : "it",
+                        consequence),
                  "the missing " + option.name);
     }
     return path;
@@ -116,7 +118,7 @@ MosquittoImport::Convert(const MosquittoOption& option, const std::string& key)
     }
     if (!known.Canonicalize(text))
     {
-        option.Refuse("a value that fits " + key + ": " + known.GetExpected());
+        option.Refuse(Format("a value that fits {}: {}", key, known.GetExpected()));
     }
     return text;
 }

@@ -9,6 +9,7 @@
 #include "ns3/mqtt-string.h"
 #include "ns3/name-list.h"
 #include "ns3/near-names.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <array>
@@ -167,11 +168,11 @@ CheckNumberOption(const MosquittoSyntax& syntax,
     const auto number = CheckMosquittoNumber(text, option, import);
     if (number < syntax.minimum)
     {
-        option.Refuse("a whole number of at least " + std::to_string(syntax.minimum));
+        option.Refuse(Format("a whole number of at least {}", syntax.minimum));
     }
     if (number > syntax.maximum)
     {
-        option.Refuse("a whole number of at most " + std::to_string(syntax.maximum));
+        option.Refuse(Format("a whole number of at most {}", syntax.maximum));
     }
 }
 
@@ -274,7 +275,7 @@ CheckMosquittoNumber(const std::string& word,
     if (std::strtoll(word.c_str(), &end, 10) != number || *end != '\0')
     {
         import.Warn(option,
-                    "mosquitto 2.0 reads the number as " + std::to_string(number),
+                    Format("mosquitto 2.0 reads the number as {}", number),
                     "write a whole number up to 2147483647, without a unit or separators");
     }
     return number;

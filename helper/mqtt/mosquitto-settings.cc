@@ -12,6 +12,7 @@
 #include "ns3/mqtt-string.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -100,7 +101,7 @@ ImportSessionExpiry(const MosquittoOption& option, MosquittoImport& import)
     {
         import.Warn(option,
                     "m means months, not minutes",
-                    "write " + std::to_string(30 * count) + "d if that is intended");
+                    Format("write {}d if that is intended", 30 * count));
     }
     if (const auto seconds = count * unit->second; seconds <= MosquittoImport::LONGEST_TIME)
     {

@@ -10,6 +10,7 @@
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <map>
@@ -68,7 +69,7 @@ struct MqttReview
             }
             const auto key = group.set->key.substr(0, group.set->key.find('['));
             const bool canChoose = key.starts_with("traffic.") || key.starts_with("devices.");
-            auto reason = group.GetFirstName() + " at the site " + group.site;
+            auto reason = Format("{} at the site {}", group.GetFirstName(), group.site);
             reason += " connects to " + assigned;
             reason += " at the site " + site + ", although its own site has a broker";
             Warn(DiagnosticCode::REMOTE_BROKER,
@@ -129,10 +130,11 @@ struct MqttReview
         const auto longest = quantity::FormatTime(quotas->maxKeepAlive);
         Warn(DiagnosticCode::OVERRIDDEN,
              "mqtt.keepAlive",
-             "the broker uses " + longest + " instead (mqtt.rateLimit.maxKeepAlive)" +
-                 (point.GetCount("mqtt.protocolVersion") == 5
-                      ? ""
-                      : ", and disconnects MQTT 3.1.1 clients that stay silent for longer"),
+             Format("the broker uses {} instead (mqtt.rateLimit.maxKeepAlive){}",
+                    longest,
+                    point.GetCount("mqtt.protocolVersion") == 5
+                        ? ""
+                        : ", and disconnects MQTT 3.1.1 clients that stay silent for longer"),
              "set it to at most " + longest);
     }
 
@@ -177,9 +179,12 @@ struct MqttReview
         }
         Warn(DiagnosticCode::TIGHT_MARGIN,
              key,
-             "with " + what + " of " + quantity::FormatTime(silence) + ", " + group.GetFirstName() +
-                 " beats its idle timeout of " + quantity::FormatTime(timeout) +
-                 " only by exact timing. Real clients send up to 1 s late, and are dropped",
+             Format("with {} of {}, {} beats its idle timeout of {} only by exact timing. Real "
+                    "clients send up to 1 s late, and are dropped",
+                    what,
+                    quantity::FormatTime(silence),
+                    group.GetFirstName(),
+                    quantity::FormatTime(timeout)),
              "use a keep-alive of " + quantity::FormatTime(timeout * 3 / 4) + " or less");
     }
 };

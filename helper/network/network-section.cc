@@ -18,6 +18,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
@@ -96,7 +97,7 @@ ExplainAddedNode(const std::string& node)
     {
         if (pattern.Matches(node))
         {
-            return node + " is " + purpose + "; add it to the nodes of a site";
+            return Format("{} is {}; add it to the nodes of a site", node, purpose);
         }
     }
     return "";
@@ -122,9 +123,7 @@ ExpandDelays(ScenarioValue& written)
     const auto sites = GetField(written, "network.topology.sites").items.size();
     if (sites > MOST_SITES)
     {
-        RefuseValue(delay,
-                    DELAYS,
-                    "a matrix for more than " + std::to_string(MOST_SITES) + " sites");
+        RefuseValue(delay, DELAYS, Format("a matrix for more than {} sites", MOST_SITES));
     }
     auto matrix = ScenarioValue::MakeList({});
     matrix.location = delay.location;
@@ -426,7 +425,7 @@ CheckSites(const std::vector<SiteSpec>& sites,
     {
         throw ScenarioError(delaysLocation,
                             DELAYS,
-                            std::to_string(sites.size()) + " rows, one for each site",
+                            Format("{} rows, one for each site", sites.size()),
                             std::to_string(delays.size()));
     }
     const NodeIndex index(sites);

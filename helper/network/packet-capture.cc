@@ -11,6 +11,7 @@
 #include "ns3/packet.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/trace-helper.h"
 #include "ns3/write-error.h"
@@ -42,7 +43,7 @@ HasChecksums()
 Refuse(const std::string& path)
 {
     const std::string why = errno ? std::strerror(errno) : "the disk may be full";
-    throw WriteError(path + ": cannot be written: " + why);
+    throw WriteError(Format("{}: cannot be written: {}", path, why));
 }
 
 } // namespace

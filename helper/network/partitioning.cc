@@ -12,6 +12,7 @@
 #include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <optional>
@@ -178,7 +179,7 @@ Partitioning::DivideBetweenSites(const ScenarioPoint& scenario)
             {
                 RefuseKey(scenario,
                           "network.topology.delays",
-                          "a delay between " + sites[b].name + " and " + sites[a].name,
+                          Format("a delay between {} and {}", sites[b].name, sites[a].name),
                           "the delay is the lookahead, within which sites simulate independently",
                           "0s");
             }

@@ -9,6 +9,7 @@
 #include "ns3/network-section.h"
 #include "ns3/post-quantum.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-format.h"
 #include "ns3/tls-protocol.h"
 
 #include <functional>
@@ -58,8 +59,9 @@ CheckTime(ScenarioPoint& point,
                 point.Refuse(key,
                              "an algorithm with times in the profile " + host.profile,
                              {},
-                             node + " needs " + std::string(GetCryptoOperationName(operation)) +
-                                 "; add it by hand, or by calibrate --extend");
+                             Format("{} needs {}; add it by hand, or by calibrate --extend",
+                                    node,
+                                    GetCryptoOperationName(operation)));
             }
         }
     }

@@ -10,6 +10,7 @@
 #include "ns3/network-section.h"
 #include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -208,7 +209,7 @@ WarnOfServersWithRadio(ScenarioPoint& point)
             continue;
         }
         names += (names.empty() ? "" : ", ") + found.front();
-        names += found.size() > 1 ? " and " + std::to_string(found.size() - 1) + " more" : "";
+        names += found.size() > 1 ? Format(" and {} more", found.size() - 1) : "";
         for (const auto& own : isWhole ? std::vector{glob} : found)
         {
             globs += (globs.empty() ? "\"" : ", \"") + own + "\"";

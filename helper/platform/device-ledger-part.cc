@@ -14,6 +14,7 @@
 #include "ns3/section.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <cstdint>
 #include <functional>
@@ -269,9 +270,11 @@ class DeviceLedgerPart : public SimulationPart
         if (!application)
         {
             const auto offers = ListOffers(m_network.scenario.Get<PlatformSettings>().providers);
-            throw std::invalid_argument(
-                "expected a service that a provider offers on a channel of " + demand.node + " (" +
-                ListNames(ListKeys(offers)) + "), got '" + demand.service + "'");
+            throw std::invalid_argument(Format(
+                "expected a service that a provider offers on a channel of {} ({}), got '{}'",
+                demand.node,
+                ListNames(ListKeys(offers)),
+                demand.service));
         }
         return application;
     }

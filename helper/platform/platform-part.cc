@@ -15,6 +15,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
 
@@ -642,7 +643,7 @@ PlatformPart::GetAwaitedWork() const
         return "applications to ask for services";
     case Phase::ANSWERING:
         return m_forwarding.GetAwaited().empty()
-                   ? std::to_string(CountPending()) + " requests to be answered"
+                   ? Format("{} requests to be answered", CountPending())
                    : m_forwarding.GetAwaited();
     default:
         return "";

@@ -11,6 +11,7 @@
 #include "ns3/operation-name.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 #include <iterator>
 #include <optional>
@@ -44,7 +45,7 @@ ReadSubstitute(const ProfileValue& row, std::string_view operation)
         return "";
     }
     const auto relative = GetOperationFamily(std::string_view(text).substr(scaled.size()));
-    return relative == family ? "" : scaled + std::string(relative) + " costs";
+    return relative == family ? "" : Format("{}{} costs", scaled, relative);
 }
 
 } // namespace

@@ -13,6 +13,7 @@
 #include "ns3/mqtt-client.h"
 #include "ns3/remote-error.h"
 #include "ns3/result-row.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 
 namespace ns3
@@ -140,11 +141,11 @@ ConnectionEvents::Finish(Accounts& accounts)
         RecordDropped(node, account);
         if (account.losses > MOST_TOLD)
         {
-            m_events.Add(node,
-                         "connection-lost",
-                         std::to_string(account.losses - MOST_TOLD) +
-                             " times more; the last: " + account.last,
-                         EventFields().Count(account.losses - MOST_TOLD));
+            m_events.Add(
+                node,
+                "connection-lost",
+                Format("{} times more; the last: {}", account.losses - MOST_TOLD, account.last),
+                EventFields().Count(account.losses - MOST_TOLD));
         }
     }
 }
@@ -196,7 +197,7 @@ ConnectionEvents::RecordDropped(Text node, Account& account)
         const auto* kind = node.starts_with("broker") ? " of a bridge" : " of QoS 0";
         m_events.Add(node,
                      "message-dropped",
-                     Counted(dropped, "messages") + kind + " without a connection",
+                     Format("{}{} without a connection", Counted(dropped, "messages"), kind),
                      EventFields().Count(dropped));
     }
 }

@@ -9,6 +9,7 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <utility>
 
@@ -37,15 +38,15 @@ MissedEvents::Start(Time limit, std::function<std::string()> getAwaited)
 void
 MissedEvents::RecordTimeout(const std::string& awaited, const std::string& key, Time limit)
 {
-    RecordGivenUp("run",
-                  "waited for " + awaited + " until " + key + " of " + quantity::FormatTime(limit) +
-                      " was over");
+    RecordGivenUp(
+        "run",
+        Format("waited for {} until {} of {} was over", awaited, key, quantity::FormatTime(limit)));
 }
 
 void
 MissedEvents::RecordRefused(const std::string& node, const std::string& why)
 {
-    RecordGivenUp(node, "goes on without " + node + ": " + why);
+    RecordGivenUp(node, Format("goes on without {}: {}", node, why));
 }
 
 void
@@ -63,7 +64,12 @@ MissedEvents::RecordMissed(const std::string& node, const std::string& type, Tim
 {
     m_events.Add(node, type + "-missed", "the run ended before");
     const auto time = quantity::FormatTime(at);
-    m_missed.push_back({DiagnosticCode::MISSED_FAULT, {}, "faults", "", time, "no " + type + " at " + time + ", as the run ended before"});
+    m_missed.push_back({DiagnosticCode::MISSED_FAULT,
+                        {},
+                        "faults",
+                        "",
+                        time,
+                        Format("no {} at {}, as the run ended before", type, time)});
 }
 
 void
@@ -87,7 +93,7 @@ MissedEvents::GetDiagnostics() const
     std::vector<Diagnostic> warnings;
     if (m_count > 0)
     {
-        const auto others = m_count == 1 ? "" : std::to_string(m_count - 1) + " more in events.csv";
+        const auto others = m_count == 1 ? "" : Format("{} more in events.csv", m_count - 1);
         warnings.push_back(Diagnostic::Because(DiagnosticCode::GAVE_UP, {}, "", m_first, others));
     }
     warnings.insert(warnings.end(), m_missed.begin(), m_missed.end());

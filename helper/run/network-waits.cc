@@ -12,6 +12,7 @@
 #include "ns3/node-list.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -129,8 +130,7 @@ NetworkWaits::WatchDelays()
         [this, read](std::size_t node) { return read(m_ends[node].link); });
     for (const auto& [switches, link] : m_trunks)
     {
-        const auto name = "switch" + std::to_string(switches.first + 1) + " to switch" +
-                          std::to_string(switches.second + 1);
+        const auto name = Format("switch{} to switch{}", switches.first + 1, switches.second + 1);
         m_network.load.GetWaits().Watch("delay",
                                         name,
                                         "switch",

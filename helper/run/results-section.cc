@@ -12,6 +12,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 #include "ns3/work-size.h"
 
 namespace ns3
@@ -37,9 +38,9 @@ class ResultsSection : public Section
         const auto checkLoad = [&](const std::string& load, double seconds) {
             if (seconds > 0 && GetSecondsOf(point, key) >= seconds)
             {
-                point.Refuse(key,
-                             "a time shorter than " + load + " (" +
-                                 quantity::FormatNumber(seconds) + "s)");
+                point.Refuse(
+                    key,
+                    Format("a time shorter than {} ({}s)", load, quantity::FormatNumber(seconds)));
             }
         };
         const auto& outline = point.Get<ScenarioOutline>();

@@ -27,9 +27,10 @@
 #include "ns3/process.h"
 #include "ns3/scenario-point.h"
 #include "ns3/sites-topology.h"
-#include "ns3/star-topology.h"
 #include "ns3/socket-waits.h"
+#include "ns3/star-topology.h"
 #include "ns3/tcp-transport.h"
+#include "ns3/text-format.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/tree-topology.h"
 #include "ns3/uinteger.h"
@@ -343,7 +344,7 @@ SharedNetwork::AddFault(const std::string& type,
                         Time duration,
                         std::map<std::string, std::string> fields)
 {
-    fields["group"] = "added " + std::to_string(m_added++);
+    fields["group"] = Format("added {}", m_added++);
     fields.emplace("oneWay", "false");
     const auto from = fields.extract("from");
     const auto otherSide = from ? std::make_shared<const std::string>(from.mapped()) : nullptr;

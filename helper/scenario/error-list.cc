@@ -9,6 +9,7 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/error-recovery.h"
 #include "ns3/secret-keys.h"
+#include "ns3/text-format.h"
 
 #include <utility>
 
@@ -112,7 +113,7 @@ ErrorList::Get() const
             const auto count = std::to_string(rest.count);
             const auto reason = rest.count == 1
                                     ? "1 more error" + which + " is not listed"
-                                    : count + " more errors" + which + " are not listed";
+                                    : Format("{} more errors{} are not listed", count, which);
             errors.push_back(
                 {DiagnosticCode::MORE_ERRORS, rest.first.location, key, "", count, reason});
         }

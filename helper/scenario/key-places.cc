@@ -10,6 +10,7 @@
 #include "ns3/name-list.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cctype>
@@ -323,7 +324,7 @@ KeyPlaces::FindNodes(const std::string& key, const Keys& preferred, bool isSingl
             Diagnostic::Because(DiagnosticCode::AMBIGUOUS_KEY,
                                 {},
                                 key,
-                                "expected one key, found " + ListFirst(found) + more));
+                                Format("expected one key, found {}{}", ListFirst(found), more)));
     }
     return found;
 }

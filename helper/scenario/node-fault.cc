@@ -10,6 +10,7 @@
 #include "ns3/fault-groups.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -170,7 +171,9 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
             }
             else if (entry.FindWritten(field.key))
             {
-                entry.Refuse(field.key, ListNames(known, " or ") + " with " + type.name, field.key);
+                entry.Refuse(field.key,
+                             Format("{} with {}", ListNames(known, " or "), type.name),
+                             field.key);
             }
             else
             {
@@ -260,7 +263,7 @@ PlaceNodeFaults(const std::vector<NodeFault>& faults,
             throw ScenarioError(DiagnosticCode::TOO_LARGE,
                                 fault.location,
                                 "faults[].node",
-                                "at most " + std::to_string(MOST) + " faults of all nodes",
+                                Format("at most {} faults of all nodes", MOST),
                                 fault.node);
         }
     }

@@ -13,6 +13,7 @@
 #include "ns3/scenario-notation.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 #include "ns3/unknown-key.h"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ Expect(const std::optional<T>& value, const std::string& key, const char* type)
 {
     if (!value)
     {
-        throw std::logic_error(key + " is no " + type);
+        throw std::logic_error(Format("{} is no {}", key, type));
     }
     return *value;
 }

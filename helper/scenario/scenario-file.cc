@@ -9,6 +9,7 @@
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/secret-keys.h"
+#include "ns3/text-format.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
@@ -121,7 +122,7 @@ ReadNamedFile(const std::string& path,
     catch (const std::invalid_argument& error)
     {
         const auto file = path == location.file ? "the file" : "'" + QuoteText(path, 400) + "'";
-        const auto reason = "cannot read " + file + " (" + error.what() + ")";
+        const auto reason = Format("cannot read {} ({})", file, error.what());
         throw ScenarioError(
             Diagnostic{DiagnosticCode::UNREADABLE_FILE, location, key, "", path, reason});
     }

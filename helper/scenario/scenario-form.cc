@@ -13,6 +13,7 @@
 #include "ns3/queue-size.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/string.h"
+#include "ns3/text-format.h"
 #include "ns3/uinteger.h"
 
 #include <map>
@@ -187,8 +188,9 @@ FormatRange(ScenarioForm form, const AttributeChecker& checker)
     const bool hasHigh = IsBound(form, highValue, true);
     if (hasHigh)
     {
-        return "from " + FormatBound(form, low, lowValue) + " to " +
-               FormatBound(form, high, highValue);
+        return Format("from {} to {}",
+                      FormatBound(form, low, lowValue),
+                      FormatBound(form, high, highValue));
     }
     return hasLow ? "at least " + FormatBound(form, low, lowValue) : "";
 }

@@ -14,6 +14,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-value.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -427,7 +428,7 @@ ScenarioKey::GetRange() const
     if (m_type.empty())
     {
         return m_singleForm.value_or(m_form) == ScenarioForm::COUNT
-                   ? "from " + std::to_string(m_fewest) + " to " + std::to_string(m_most)
+                   ? Format("from {} to {}", m_fewest, m_most)
                : m_form == ScenarioForm::SIZE ? "from 1B to " + quantity::FormatSize(m_most)
                                               : "";
     }
@@ -523,8 +524,8 @@ FindAttribute(const std::string& key, const std::string& typeName, const std::st
         isKnown = type.HasParent();
         type = type.GetParent();
     }
-    throw std::logic_error(key + " stands for " + typeName + "::" + attribute +
-                           ", which this program does not have");
+    throw std::logic_error(
+        Format("{} stands for {}::{}, which this program does not have", key, typeName, attribute));
 }
 
 } // namespace

@@ -15,6 +15,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -432,7 +433,7 @@ ScenarioPoint::CheckAmount(const std::string& key,
         throw ScenarioError(DiagnosticCode::TOO_LARGE,
                             FindLocation(written, key.substr(0, key.find('['))),
                             key,
-                            "at most " + quantity::FormatNumber(most) + " " + what,
+                            Format("at most {} {}", quantity::FormatNumber(most), what),
                             quantity::FormatNumber(std::round(amount)));
     }
 }

@@ -17,6 +17,7 @@
 #include "ns3/scenario-yaml.h"
 #include "ns3/sweep-limits.h"
 #include "ns3/sweep-warnings.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <optional>
@@ -54,11 +55,12 @@ CheckCount(const std::vector<SweepAxis>& axes,
     }
     if (runs > MOST_RUNS_OF_SWEEP)
     {
-        throw ScenarioError(Diagnostic::Because(DiagnosticCode::TOO_LARGE,
-                                                location,
-                                                "sweep",
-                                                "it may have at most " + std::to_string(MOST_RUNS_OF_SWEEP) +
-                                                    " runs, combinations times repetitions"));
+        throw ScenarioError(Diagnostic::Because(
+            DiagnosticCode::TOO_LARGE,
+            location,
+            "sweep",
+            Format("it may have at most {} runs, combinations times repetitions",
+                   MOST_RUNS_OF_SWEEP)));
     }
 }
 

@@ -8,6 +8,7 @@
 
 #include "ns3/scenario-schema.h"
 #include "ns3/shape-check.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -34,13 +35,13 @@ ExplainNoEffect(const ScenarioKey& key,
     if (key.GetName().find('[') != std::string::npos)
     {
         const auto& field = conditions->front().key;
-        return "no effect with " + field + ": " + map.FindPath(field)->text;
+        return Format("no effect with {}: {}", field, map.FindPath(field)->text);
     }
     // A number whose zero leaves the choice to other keys.
     if (const auto& [other, value, isExcluded] = conditions->front();
         !isExcluded && (value == "0" || value == "0s") && map.FindPath(other))
     {
-        return "no effect with " + other + ": " + map.FindPath(other)->text;
+        return Format("no effect with {}: {}", other, map.FindPath(other)->text);
     }
     std::string reason;
     for (const auto& [other, value, isExcluded] : *conditions)

@@ -11,6 +11,7 @@
 #include "ns3/near-names.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 #include "ns3/written-text.h"
 
 #include <algorithm>
@@ -262,10 +263,10 @@ HideSecrets(Diagnostic error)
         if (!word.empty() && !IsLikeField(word) && !IsMadeOfFields(word))
         {
             error.key.erase(dot);
-            error.hint =
-                "known here: " + ListNames(ScenarioSchema::GetFields(around->list + "[]")) +
-                "; a " + around->word +
-                " needs a space after its colon, and quotes if it has a comma";
+            error.hint = Format(
+                "known here: {}; a {} needs a space after its colon, and quotes if it has a comma",
+                ListNames(ScenarioSchema::GetFields(around->list + "[]")),
+                around->word);
             HideValue(error);
         }
         else if (error.value != word)

@@ -14,6 +14,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
 #include "ns3/secret-keys.h"
+#include "ns3/text-format.h"
 #include "ns3/unknown-key.h"
 
 #include <algorithm>
@@ -70,7 +71,7 @@ SuggestOtherKey(const std::string& name, const ScenarioValue& value)
         return "";
     }
     return value.IsScalar() && key->Canonicalize(value.text)
-               ? "did you mean '" + name + ": " + value.text + "'?"
+               ? Format("did you mean '{}: {}'?", name, value.text)
                : SuggestSweep(name, value);
 }
 
@@ -254,13 +255,14 @@ class ShapeCheck
                 hint = hint.empty() ? SuggestOtherKey(JoinKey(name, field), written) : hint;
             }
         }
-        throw ScenarioError(written.location,
-                            name,
-                            "a map of keys and values",
-                            QuoteValue(written),
-                            lacksName ? "each entry of " + section + " needs a name, as in " +
-                                            section + ".NAME." + word
-                                      : hint);
+        throw ScenarioError(
+            written.location,
+            name,
+            "a map of keys and values",
+            QuoteValue(written),
+            lacksName
+                ? Format("each entry of {} needs a name, as in {}.NAME.{}", section, section, word)
+                : hint);
     }
 
     /// @return the hint that a key belongs in one of the scenario's sections; empty if in none.
@@ -535,8 +537,7 @@ class ShapeCheck
                 throw ScenarioError(DiagnosticCode::TOO_LARGE,
                                     count->location,
                                     name + "[].count",
-                                    "at most " + std::to_string(MOST_NODES) +
-                                        " nodes in all groups",
+                                    Format("at most {} nodes in all groups", MOST_NODES),
                                     std::to_string(nodes));
             }
         }

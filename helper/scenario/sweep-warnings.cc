@@ -11,6 +11,7 @@
 #include "ns3/scenario-notation.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -117,14 +118,14 @@ ExplainBareNumber(const ScenarioKey* key, const quantity::Quantity& shared)
     const auto form = key ? key->GetForm() : ScenarioForm::TEXT;
     if (form == ScenarioForm::SIZE)
     {
-        return start + "means " + digits + "B";
+        return Format("{}means {}B", start, digits);
     }
     const auto percent = quantity::ParseNumber(digits + "e2"); // a product would be rounded
     if (form == ScenarioForm::NUMBER && percent)
     {
-        return start + "means " + quantity::FormatNumber(*percent) + "%";
+        return Format("{}means {}%", start, quantity::FormatNumber(*percent));
     }
-    return start + "does not mean " + WriteQuantity(shared);
+    return Format("{}does not mean {}", start, WriteQuantity(shared));
 }
 
 /// ns-3 sets all six state words of its generator (L'Ecuyer's MRG32k3a), which is linear, to the
@@ -137,8 +138,10 @@ WarnOfRelatedSeeds(const ScenarioValue& seeds)
                                seeds.location,
                                SWEEP + "seed",
                                "the random numbers of different seeds are related",
-                               "for independent draws, use repetitions (sweep.repetitions: " +
-                                   count + ", or --sweep repetitions=" + count + ")");
+                               Format("for independent draws, use repetitions (sweep.repetitions: "
+                                      "{}, or --sweep repetitions={})",
+                                      count,
+                                      count));
 }
 
 } // namespace

@@ -11,6 +11,7 @@
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <map>
@@ -100,7 +101,7 @@ SuggestKey(const std::string& section, const std::string& word, const ScenarioPa
     if (std::ranges::contains(fields, word)) // the key is known, but an entry takes no dotted keys
     {
         const auto map = section.substr(section.rfind('.') + 1);
-        return "write it as " + map + ": { " + word + ": ... }";
+        return Format("write it as {}: {{ {}: ... }}", map, word);
     }
     const auto misplaced = FindMisplacedKeys(section, word, parts);
     if (misplaced.empty() || !FindMisspeltName(word, fields).empty())
@@ -160,8 +161,9 @@ SuggestSweep(const std::string& name, const ScenarioValue& value)
         return "";
     }
     const auto list = WriteYamlLine(value);
-    return "to run each value, write sweep: { " + WriteYamlLine(ScenarioValue::MakeScalar(name)) +
-           ": " + (list.size() > LONGEST ? "[...]" : list) + " }";
+    return Format("to run each value, write sweep: {{ {}: {} }}",
+                  WriteYamlLine(ScenarioValue::MakeScalar(name)),
+                  list.size() > LONGEST ? "[...]" : list);
 }
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #include "relay-recording.h"
 
 #include "ns3/byte-io.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -27,7 +28,7 @@ constexpr std::size_t ENTRY_HEAD = 1 + 8 + 8 + 4; //!< [B]
 std::string
 MakeRecordingHead(uint32_t version = RECORDING_VERSION)
 {
-    return "iot-ledger recording " + std::to_string(version) + "\n";
+    return Format("iot-ledger recording {}\n", version);
 }
 
 /// @return the next @p size bytes of a file, or fewer at its end.
@@ -125,7 +126,8 @@ RelayReplay::Next()
     if (kind < Kind::OPEN || kind > Kind::PORTS || time < m_last.GetNanoSeconds() ||
         size > LARGEST_ENTRY)
     {
-        throw std::invalid_argument("it is damaged before byte " + std::to_string(m_file.tellg()));
+        throw std::invalid_argument(
+            Format("it is damaged before byte {}", std::streamoff{m_file.tellg()}));
     }
     m_last = NanoSeconds(time);
     const auto data = ReadBytes(m_file, size);

@@ -10,6 +10,7 @@
 #include "ns3/queue-coordinator.h"
 #include "ns3/queue-leadership.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
@@ -53,7 +54,7 @@ QueueRecorder::WatchCluster()
         {
             m_events.Add(m_nodes[std::max(leader, 0)],
                          leader < 0 ? "partition-offline" : "partition-leader",
-                         NamePartition(id) + " in epoch " + std::to_string(epoch));
+                         Format("{} in epoch {}", NamePartition(id), epoch));
         }
     };
     const auto controller = m_queue.GetController();
@@ -70,7 +71,7 @@ QueueRecorder::WatchCluster()
             {
                 m_events.Add(node,
                              "log-truncated",
-                             Counted(records, "records") + " of " + NamePartition(id),
+                             Format("{} of {}", Counted(records, "records"), NamePartition(id)),
                              EventFields().Count(records));
             }
         };
@@ -102,8 +103,9 @@ QueueRecorder::WatchConsumer(QueueConsumer& consumer, const std::string& node, b
                 {
                     m_events.Add(node,
                                  "rebalanced",
-                                 Counted(partitions, "partitions") + " in generation " +
-                                     std::to_string(generation),
+                                 Format("{} in generation {}",
+                                        Counted(partitions, "partitions"),
+                                        generation),
                                  EventFields().Count(partitions));
                 }
             }));
@@ -132,11 +134,11 @@ QueueRecorder::Finish()
                                     [this](const RecordId& id) { return IsLost(id); });
     if (lost > 0 || m_hasReaders)
     {
-        m_events.Add(m_nodes.front(),
-                     "records-lost",
-                     std::to_string(lost) + " of " +
-                         Counted(m_acknowledged.size(), "acknowledged records"),
-                     EventFields().Count(lost));
+        m_events.Add(
+            m_nodes.front(),
+            "records-lost",
+            Format("{} of {}", lost, Counted(m_acknowledged.size(), "acknowledged records")),
+            EventFields().Count(lost));
     }
     if (m_hasReaders)
     {
@@ -145,9 +147,10 @@ QueueRecorder::Finish()
         });
         m_events.Add(m_nodes.front(),
                      "records-read",
-                     Counted(m_reads.size(), "records") + "; " + std::to_string(again) +
-                         " more than once; the slowest after " +
-                         std::to_string(m_longestWait.GetMilliSeconds()) + " ms",
+                     Format("{}; {} more than once; the slowest after {} ms",
+                            Counted(m_reads.size(), "records"),
+                            again,
+                            m_longestWait.GetMilliSeconds()),
                      EventFields().Count(m_reads.size()).Duration(m_longestWait));
     }
 }

@@ -13,6 +13,7 @@
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 #include "ns3/timer-list.h"
 
 #include <algorithm>
@@ -115,7 +116,7 @@ class QueueSection : public Section
         const auto checkAtMost = [&point](const std::string& key, const std::string& limit) {
             if (point.GetCount(key) > point.GetCount(limit))
             {
-                point.Refuse(key, "at most " + limit + ", " + point.GetText(limit));
+                point.Refuse(key, Format("at most {}, {}", limit, point.GetText(limit)));
             }
         };
         // This comes first, because it could not be checked after an error in the replicas.
@@ -252,7 +253,7 @@ CheckStreaming(const ScenarioFields& scenario,
         {
             scenario.Refuse(storage,
                             "streaming of one provider, which runs the server",
-                            std::to_string(servers) + " providers");
+                            Format("{} providers", servers));
         }
     });
     scenario.Attempt({storage, services}, [&] {

@@ -7,6 +7,7 @@
 #include "telemetry-outages.h"
 
 #include "ns3/network-cuts.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -118,7 +119,7 @@ TelemetryOutages::Record(const NodeOutages& outages, EventLog& events) const
             std::string detail = *heard == Time::Max() ? "never" : InSeconds(*heard - end);
             detail += " after the outage from " + InSeconds(begin);
             detail += end == Time::Max() ? " on" : " to " + InSeconds(end);
-            detail += places.size() > 1 ? " of " + std::to_string(places.size()) + " nodes" : "";
+            detail += places.size() > 1 ? Format(" of {} nodes", places.size()) : "";
             EventFields fields;
             if (*heard != Time::Max())
             {
@@ -154,7 +155,7 @@ TelemetryOutages::RecordLosses(EventLog& events) const
         const auto& [receiver, text, cause] = what;
         events.Add(receivers[receiver].name,
                    "telemetry-lost",
-                   std::to_string(count) + " " + std::string(text),
+                   Format("{} {}", count, text),
                    EventFields().Count(count).Cause(cause));
     }
 }

@@ -19,6 +19,7 @@
 #include "ns3/sending-period.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
 
@@ -175,8 +176,9 @@ TrafficPart::GetAwaited() const
     {
     case Phase::CONNECTING: {
         const auto others = m_absent.size() - 1;
-        return m_absent.begin()->first +
-               (others > 0 ? " and " + std::to_string(others) + " more" : "") + " to connect";
+        return Format("{}{} to connect",
+                      m_absent.begin()->first,
+                      others > 0 ? Format(" and {} more", others) : "");
     }
     case Phase::WAITING:
         return m_period.GetAwaited().empty() ? "the nodes of other partitions to connect"

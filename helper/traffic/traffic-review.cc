@@ -12,6 +12,7 @@
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 #include "ns3/traffic-section.h"
 
 #include <algorithm>
@@ -112,9 +113,12 @@ class TrafficReview
                                                 : DiagnosticCode::LOWER_QOS,
                  isOwn ? entry : m_point,
                  isOwn ? "qos" : "mqtt.qos",
-                 broker + " does not " + verb + " QoS " + entry.GetText("qos") + " for " +
-                     nodes.GetFirstName(),
-                 "use QoS " + std::to_string(highest));
+                 Format("{} does not {} QoS {} for {}",
+                        broker,
+                        verb,
+                        entry.GetText("qos"),
+                        nodes.GetFirstName()),
+                 Format("use QoS {}", highest));
         }
     }
 
@@ -127,8 +131,9 @@ class TrafficReview
             Warn(DiagnosticCode::ALWAYS_FAILS,
                  entry,
                  "payload",
-                 broker + " will refuse every message above " +
-                     quantity::FormatSize(quotas->maxPayload) + " (mqtt.rateLimit.maxPayload)");
+                 Format("{} will refuse every message above {} (mqtt.rateLimit.maxPayload)",
+                        broker,
+                        quantity::FormatSize(quotas->maxPayload)));
         }
     }
 
@@ -152,10 +157,12 @@ class TrafficReview
             Warn(DiagnosticCode::LOWER_QOS,
                  m_point,
                  GetRulesKey(),
-                 NameBroker(0) + " does not accept QoS " + std::to_string(qos) +
-                     ", so it refuses the messages of " + topic +
-                     " that the bridge queues before it has connected",
-                 "give the bridge a rule with QoS " + std::to_string(highest));
+                 Format("{} does not accept QoS {}, so it refuses the messages of {} that the "
+                        "bridge queues before it has connected",
+                        NameBroker(0),
+                        qos,
+                        topic),
+                 Format("give the bridge a rule with QoS {}", highest));
         }
     }
 
@@ -205,14 +212,16 @@ class TrafficReview
         const auto* renamed = bridged.Find(*missed);
         const auto& layout = m_traffic.bridges;
         const auto mounted = (layout.IsBridged(*nodes.broker) ? layout.mountPoint : "") + topic;
-        const auto why = renamed
-                             ? topic + " arrives at " + NameBroker(*missed) + " as " + renamed->name
-                             : "no rule forwards " + mounted + " from " +
-                                   NameBroker(*nodes.broker) + " to " + NameBroker(*missed);
+        const auto why =
+            renamed ? Format("{} arrives at {} as {}", topic, NameBroker(*missed), renamed->name)
+                    : Format("no rule forwards {} from {} to {}",
+                             mounted,
+                             NameBroker(*nodes.broker),
+                             NameBroker(*missed));
         Warn(DiagnosticCode::NOT_BRIDGED,
              m_point,
              GetRulesKey(),
-             "the messages of " + node + " reach no subscriber, because " + why,
+             Format("the messages of {} reach no subscriber, because {}", node, why),
              renamed ? "change the subscribers' topics"
                      : "change the publishers' topic, or add a rule");
     }

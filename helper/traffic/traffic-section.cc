@@ -21,6 +21,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 #include "ns3/traffic-review.h"
 #include "ns3/work-rhythm.h"
@@ -86,8 +87,10 @@ WarnOfLateMessages(const ScenarioPoint& point)
         {
             point.Warn(DiagnosticCode::UNUSED_ENTRIES,
                        DURATION,
-                       std::to_string(late) + " of the " + std::to_string(times.size()) +
-                           " times in " + group.fields.at("times") + " are later");
+                       Format("{} of the {} times in {} are later",
+                              late,
+                              times.size(),
+                              group.fields.at("times")));
         }
     }
 }
@@ -329,15 +332,17 @@ WarnOfLowerQos(const ScenarioPoint& point, const TrafficReach& reach)
         }
         const auto first = firstNodes.try_emplace({sent, received}, number).first->second;
         (isWritten ? group : *sender)
-            .Warn(DiagnosticCode::LOWER_QOS,
-                  "qos",
-                  "the publishers use QoS " + std::to_string(sent) + ", but subscriber" +
-                      std::to_string(first) + " subscribes at QoS " + std::to_string(received) +
-                      (received == 0
+            .Warn(
+                DiagnosticCode::LOWER_QOS,
+                "qos",
+                Format("the publishers use QoS {}, but subscriber{} subscribes at QoS {}{}",
+                       sent,
+                       first,
+                       received,
+                       received == 0
                            ? " with a clean session, so it loses messages while it is disconnected"
                            : ", so it can receive a message twice"),
-                  "set " + (isWritten ? group.GetName("qos") : "mqtt.qos") + " to " +
-                      std::to_string(sent));
+                Format("set {} to {}", isWritten ? group.GetName("qos") : "mqtt.qos", sent));
     }
 }
 

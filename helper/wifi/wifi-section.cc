@@ -14,6 +14,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 #include "ns3/wifi-work.h"
 
@@ -41,8 +42,9 @@ ReadBetween(const ScenarioFields& fields, const std::string& field, double least
         if (fields.GetNumber(field) < least || fields.GetNumber(field) > most)
         {
             fields.Refuse(field,
-                          "a number from " + quantity::FormatNumber(least) + " to " +
-                              quantity::FormatNumber(most));
+                          Format("a number from {} to {}",
+                                 quantity::FormatNumber(least),
+                                 quantity::FormatNumber(most)));
         }
     });
     return std::clamp(fields.GetNumber(field), least, most);
@@ -149,7 +151,8 @@ CheckRates(const ScenarioFields& entry, const CellSpec& cell)
         {
             std::vector<std::string> names(rates.size());
             std::transform(rates.begin(), rates.end(), names.begin(), quantity::FormatRate);
-            entry.Refuse("rate", "a rate of " + cell.settings.standard + ": " + ListNames(names));
+            entry.Refuse("rate",
+                         Format("a rate of {}: {}", cell.settings.standard, ListNames(names)));
         }
     });
     entry.Attempt({"enabled", "standard"}, [&] {
@@ -201,7 +204,7 @@ CheckStations(const ScenarioPoint& point,
     if (count > MOST_STATIONS)
     {
         entry.Refuse("nodes",
-                     "at most " + std::to_string(MOST_STATIONS) + " stations in a cell",
+                     Format("at most {} stations in a cell", MOST_STATIONS),
                      std::to_string(count));
     }
     const auto hasAny = [](const NodeSelection& nodes, const std::vector<std::string>& names) {
@@ -231,7 +234,9 @@ CheckStations(const ScenarioPoint& point,
     {
         if (FindSite(sites, station) != FindSite(sites, stations.front()))
         {
-            entry.Refuse("nodes", "nodes of one site", stations.front() + " and " + station);
+            entry.Refuse("nodes",
+                         "nodes of one site",
+                         Format("{} and {}", stations.front(), station));
         }
     }
 }
@@ -288,8 +293,7 @@ class WifiSection : public Section
         point.Attempt({}, [&] {
             if (point.GetSize("network.mtu") > WIFI_MTU)
             {
-                point.Refuse("network.mtu",
-                             "at most " + std::to_string(WIFI_MTU) + "B with a Wi-Fi cell");
+                point.Refuse("network.mtu", Format("at most {}B with a Wi-Fi cell", WIFI_MTU));
             }
         });
         const auto members = wifi.Assign(point.GetNodeNames());

@@ -7,6 +7,7 @@
 #include "module-process.h"
 
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 #include <array>
 #include <cerrno>
@@ -75,9 +76,10 @@ ModuleProcess::Exchange(const std::string& line)
         {
             m_child->Interrupt();
             AwaitEnd();
-            throw ProgramError("it has computed, or waited for something outside the simulation, "
-                               "for longer than workload.moduleTimeout, " +
-                               quantity::FormatTime(timeout) + JoinNodeLines(m_log.GetTail()));
+            throw ProgramError(Format("it has computed, or waited for something outside the "
+                                      "simulation, for longer than workload.moduleTimeout, {}{}",
+                                      quantity::FormatTime(timeout),
+                                      JoinNodeLines(m_log.GetTail())));
         }
         constexpr int POLL_INTERVAL = 100; // [ms]
         const bool isSending = sent < event.size();
@@ -102,8 +104,9 @@ ModuleProcess::Exchange(const std::string& line)
         else if (moved == 0 || (errno != EINTR && errno != EAGAIN))
         {
             const auto end = AwaitEnd();
-            throw ProgramError("Node.js has ended" + (end.empty() ? "" : " with " + end) +
-                               JoinNodeLines(m_log.GetTail()));
+            throw ProgramError(Format("Node.js has ended{}{}",
+                                      end.empty() ? "" : " with " + end,
+                                      JoinNodeLines(m_log.GetTail())));
         }
     }
     m_hasAnswered = true;

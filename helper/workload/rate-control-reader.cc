@@ -13,6 +13,7 @@
 #include "ns3/rate-recording.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 #include "ns3/unknown-key.h"
 
 #include <algorithm>
@@ -179,8 +180,9 @@ RateControlReader::ReadOptions(const ScenarioValue& options,
         }
         m_ineffective.ReportUnknown(entry,
                                     name,
-                                    type.name + " does not read it, no effect (it reads " +
-                                        (known.empty() ? "none" : ListNames(known)) + ")",
+                                    Format("{} does not read it, no effect (it reads {})",
+                                           type.name,
+                                           known.empty() ? "none" : ListNames(known)),
                                     known);
     }
 }
@@ -289,15 +291,14 @@ RateControlReader::Check(const ScenarioValue& value,
     {
         throw ScenarioError(GetField(value, "opts.slots").location,
                             name + ".opts.slots",
-                            "at least one for each of " + std::to_string(m_workers) + " workers",
+                            Format("at least one for each of {} workers", m_workers),
                             quantity::FormatNumber(spec.GetNumber("slots")));
     }
     if (spec.type == "composite-rate" && spec.weights.size() != spec.controllers.size())
     {
         throw ScenarioError(GetField(value, "opts.weights").location,
                             name + ".opts.weights",
-                            "one for each of " + std::to_string(spec.controllers.size()) +
-                                " controllers",
+                            Format("one for each of {} controllers", spec.controllers.size()),
                             std::to_string(spec.weights.size()));
     }
     if (spec.type == "composite-rate" && LosesPause(spec, m_duration.GetSeconds()))

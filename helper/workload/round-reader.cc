@@ -18,6 +18,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -412,7 +413,7 @@ RoundReader::ReadBenchmark(const ScenarioValue& round, const std::string& name, 
         {
             RefuseValue(*written,
                         name + ".workers",
-                        "at most workload.workers, " + std::to_string(m_workers));
+                        Format("at most workload.workers, {}", m_workers));
         }
         spec.workers = workers;
     }

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/name-list.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -105,7 +106,7 @@ FindCountFlaw(const AuthenticationStep& step,
         if (per.compute.count(operation) == 0 || per.compute.at(operation) < fewer)
         {
             const auto expected = "a count that is not negative for one " + per.party;
-            return Flaw{number, "compute", expected, "- " + std::to_string(fewer)};
+            return Flaw{number, "compute", expected, Format("- {}", fewer)};
         }
     }
     return std::nullopt;
@@ -235,8 +236,7 @@ AuthenticationScheme::AuthenticationScheme(std::vector<AuthenticationStep> steps
 {
     if (const auto flaw = FindFlaw(m_steps))
     {
-        const auto place =
-            flaw->step == NONE ? "" : "step " + std::to_string(flaw->step + 1) + ": ";
+        const auto place = flaw->step == NONE ? "" : Format("step {}: ", flaw->step + 1);
         NS_ABORT_MSG("AuthenticationScheme: " << place << "expected " << flaw->expected << ", got '"
                                               << flaw->value << "'");
     }
@@ -284,7 +284,7 @@ AuthenticationScheme::AuthenticationScheme(std::vector<AuthenticationStep> steps
 std::optional<Flaw>
 AuthenticationScheme::FindFlawAt(uint32_t n) const
 {
-    const std::string setting = " with n = " + std::to_string(n);
+    const std::string setting = Format(" with n = {}", n);
     for (std::size_t number = 0; number < m_steps.size(); ++number)
     {
         const auto& step = m_steps[number];

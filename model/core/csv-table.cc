@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/assert.h"
+#include "ns3/text-format.h"
 #include "ns3/write-error.h"
 
 #include <algorithm>
@@ -60,7 +61,7 @@ Quote(std::string_view text, char* out)
 [[noreturn]] void
 Fail(const std::string& path, int error)
 {
-    throw WriteError(path + ": cannot write: " + std::strerror(error));
+    throw WriteError(Format("{}: cannot write: {}", path, std::strerror(error)));
 }
 
 /// @return the name of the file that becomes @p path when it is whole.

@@ -13,6 +13,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/post-quantum.h"
+#include "ns3/text-format.h"
 
 namespace ns3
 {
@@ -64,7 +65,7 @@ class CertificateAuthority::Impl
         for (uint32_t level = 0; level < settings.chain; level++)
         {
             const auto name = level == 0 ? std::string("iot-ledger root")
-                                         : "iot-ledger intermediate " + std::to_string(level);
+                                         : Format("iot-ledger intermediate {}", level);
             CertificateParty party;
             party.key = MakeKey();
             party.certificate =

@@ -10,6 +10,7 @@
 #include "ns3/near-names.h"
 #include "ns3/operation-name.h"
 #include "ns3/scenario-notation.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <optional>
@@ -91,8 +92,11 @@ ReadOperationSize(const std::string& name, const CryptoProfile& profile)
     }
     const auto largest = std::to_string(range.second);
     throw UnknownOperation(name,
-                           isKey ? "a key size from " + std::to_string(range.first) + " to " +
-                                       largest + ", as in " + parts.base + "(" + largest + ")"
+                           isKey ? Format("a key size from {} to {}, as in {}({})",
+                                          range.first,
+                                          largest,
+                                          parts.base,
+                                          largest)
                                  : "a size of up to 1GB, as in " + parts.base + "(100B)",
                            ExplainNotation(parts.size.value_or(""), [&](const std::string& size) {
                                return isInRange(OperationName(parts.base + "(" + size + ")"));
@@ -104,8 +108,10 @@ ReadOperationSize(const std::string& name, const CryptoProfile& profile)
 UnknownOperation::UnknownOperation(const std::string& name,
                                    std::string whatIsExpected,
                                    std::string whatToDo)
-    : std::invalid_argument("expected " + whatIsExpected + ", got '" + name + "'" +
-                            (whatToDo.empty() ? "" : " (" + whatToDo + ")")),
+    : std::invalid_argument(Format("expected {}, got '{}'{}",
+                                   whatIsExpected,
+                                   name,
+                                   whatToDo.empty() ? "" : " (" + whatToDo + ")")),
       expected(std::move(whatIsExpected)),
       hint(std::move(whatToDo))
 {

@@ -9,6 +9,7 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cctype>
@@ -180,7 +181,7 @@ FindAssumedUnit(const std::string& name, const ScenarioLocation& location, const
                                location,
                                key,
                                "the length in " + name + " has no unit, and is read as bytes",
-                               "write " + start + "B) or " + start + "bit)");
+                               Format("write {}B) or {}bit)", start, start));
 }
 
 std::vector<CountedOperation>

@@ -13,6 +13,7 @@
 #include "ns3/near-names.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 #include "ns3/written-text.h"
 
 #include <algorithm>
@@ -111,9 +112,9 @@ FindFile(const ProfileKind& kind, const std::string& nameOrPath)
     const auto choices = "one of " + ListNames(names) + ", or a .yaml file";
     const auto spelt = FindOtherSpelling(nameOrPath, names);
     const auto meant = spelt.empty() ? FindMisspeltName(nameOrPath, names) : spelt;
-    throw UnknownProfile(std::string(kind.title) + ": expected " + choices + ", got '" +
-                             nameOrPath + "'",
-                         meant.empty() ? choices : "did you mean '" + meant + "'? It can be " + choices);
+    throw UnknownProfile(Format("{}: expected {}, got '{}'", kind.title, choices, nameOrPath),
+                         meant.empty() ? choices
+                                       : Format("did you mean '{}'? It can be {}", meant, choices));
 }
 
 /// @return the text of a profile in UTF-8. @throws std::invalid_argument
@@ -126,7 +127,7 @@ ReadProfileText(const ProfileKind& kind, const std::string& path)
     }
     catch (const std::invalid_argument& error)
     {
-        const auto reason = "cannot read the " + std::string(kind.title) + " (" + error.what() + ")";
+        const auto reason = Format("cannot read the {} ({})", kind.title, error.what());
         throw ScenarioError(
             Diagnostic::Because(DiagnosticCode::UNREADABLE_FILE, {path, 0}, "", reason));
     }

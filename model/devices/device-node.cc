@@ -11,6 +11,7 @@
 #include "ns3/event-log.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
@@ -38,8 +39,8 @@ Demand(bool holds, const char* expected, const std::string& got = "")
 {
     if (!holds)
     {
-        throw std::invalid_argument(std::string("expected ") + expected +
-                                    (got.empty() ? "" : ", got '" + got + "'"));
+        throw std::invalid_argument(
+            Format("expected {}{}", expected, got.empty() ? "" : ", got '" + got + "'"));
     }
 }
 

@@ -7,6 +7,7 @@
 #include "argument-template.h"
 
 #include "ns3/default-epoch.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <boost/uuid/name_generator_sha1.hpp>
@@ -68,7 +69,7 @@ FindArgument(const ArgumentContext& context, const std::string& name)
             return argument->second;
         }
     }
-    throw std::invalid_argument("an argument '" + name + "' of the round " + context.round);
+    throw std::invalid_argument(Format("an argument '{}' of the round {}", name, context.round));
 }
 
 } // namespace

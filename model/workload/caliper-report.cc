@@ -35,7 +35,7 @@ GetRate(const TransactionStatistics& statistics, Time duration)
 }
 
 std::string
-Format(const std::optional<double>& value, int digits)
+FormatFigure(const std::optional<double>& value, int digits)
 {
     if (!value)
     {
@@ -53,18 +53,18 @@ FormatRow(const CaliperReport::Row& row)
     constexpr int LATENCY_DIGITS = 2;
     const auto& successful = row.statistics.GetSuccessful();
     const auto latency = [&](Time value) {
-        return Format(successful.count > 0 ? std::optional(value.GetSeconds()) : std::nullopt,
-                      LATENCY_DIGITS);
+        return FormatFigure(successful.count > 0 ? std::optional(value.GetSeconds()) : std::nullopt,
+                            LATENCY_DIGITS);
     };
     return {row.name,
             std::to_string(successful.count),
             std::to_string(row.statistics.GetFailed().count),
-            Format(row.askedRate, RATE_DIGITS),
-            Format(row.GetSendRate(), RATE_DIGITS),
+            FormatFigure(row.askedRate, RATE_DIGITS),
+            FormatFigure(row.GetSendRate(), RATE_DIGITS),
             latency(successful.maxLatency),
             latency(successful.minLatency),
-            Format(row.GetMeanLatency(), LATENCY_DIGITS),
-            Format(row.GetThroughput(), RATE_DIGITS)};
+            FormatFigure(row.GetMeanLatency(), LATENCY_DIGITS),
+            FormatFigure(row.GetThroughput(), RATE_DIGITS)};
 }
 
 } // namespace

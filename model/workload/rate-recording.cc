@@ -8,6 +8,7 @@
 
 #include "ns3/input-file.h"
 #include "ns3/recorded-times.h"
+#include "ns3/text-format.h"
 #include "ns3/write-error.h"
 
 #include <algorithm>
@@ -108,8 +109,9 @@ DecodeBinary(const std::string& data, bool isBigEndian)
 {
     if (data.size() < 4 || (data.size() - 4) / 4 < Join(data, 0, isBigEndian))
     {
-        throw std::invalid_argument("its " + std::to_string(data.size()) +
-                                    " bytes are not as many 32-bit numbers as the first one says");
+        throw std::invalid_argument(
+            Format("its {} bytes are not as many 32-bit numbers as the first one says",
+                   data.size()));
     }
     if (Join(data, 0, isBigEndian) == 0)
     {
@@ -234,10 +236,10 @@ RateRecordings::LoadFor(const RateControlSpec& spec,
     }
     catch (const std::invalid_argument& error)
     {
-        throw std::invalid_argument(path +
-                                    ": pathTemplate: expected a recording that can be "
-                                    "read, but " +
-                                    error.what());
+        throw std::invalid_argument(
+            Format("{}: pathTemplate: expected a recording that can be read, but {}",
+                   path,
+                   error.what()));
     }
 }
 

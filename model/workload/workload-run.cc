@@ -13,6 +13,7 @@
 #include "ns3/freezer.h"
 #include "ns3/nstime.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <utility>
 
@@ -177,9 +178,10 @@ WorkloadRun::GetAwaited() const
     {
         unfinished += worker->GetStatistics().GetUnfinished();
     }
-    return "round " + std::to_string(m_rounds.size()) + " of " +
-           std::to_string(m_spec.rounds.size()) + " to end with " +
-           Counted(unfinished, "transactions") + " under way";
+    return Format("round {} of {} to end with {} under way",
+                  m_rounds.size(),
+                  m_spec.rounds.size(),
+                  Counted(unfinished, "transactions"));
 }
 
 CaliperReport
@@ -250,7 +252,7 @@ WorkloadRun::StartRound()
         return;
     }
     NS_ABORT_MSG_IF(!m_modules, "a round with a module needs SetModuleRunner");
-    m_moduleStep = module + " to initialize round " + std::to_string(round + 1);
+    m_moduleStep = Format("{} to initialize round {}", module, round + 1);
     m_modules->Initialize(round, [this] { StartWorkers(); });
 }
 
@@ -332,7 +334,7 @@ WorkloadRun::EndOfWorker()
         EndRound();
         return;
     }
-    m_moduleStep = module + " to clean up round " + std::to_string(m_rounds.size());
+    m_moduleStep = Format("{} to clean up round {}", module, m_rounds.size());
     m_modules->CleanUp([this] { EndRound(); });
 }
 

@@ -7,6 +7,7 @@
 #include "verification-records.h"
 
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -142,12 +143,15 @@ VerificationRecords::Log(const KeyOperation& row, const VerificationResult& resu
     {
         m_events.Add(sender,
                      "key-mismatch",
-                     KeyOwner::Device(device).GetName() + " answered Error on the key of " +
-                         target);
+                     Format("{} answered Error on the key of {}",
+                            KeyOwner::Device(device).GetName(),
+                            target));
     }
     if (!result.finding.empty())
     {
-        m_events.Add(sender, "key-mismatch", result.finding + ", on the key of " + target);
+        m_events.Add(sender,
+                     "key-mismatch",
+                     Format("{}, on the key of {}", result.finding, target));
     }
     if (result.outcome == VerificationOutcome::TIMEOUT)
     {
@@ -155,8 +159,9 @@ VerificationRecords::Log(const KeyOperation& row, const VerificationResult& resu
         {
             m_events.Add(sender,
                          "answer-missing",
-                         KeyOwner::Device(device).GetName() + " did not answer on the key of " +
-                             target);
+                         Format("{} did not answer on the key of {}",
+                                KeyOwner::Device(device).GetName(),
+                                target));
         }
     }
     else if (result.outcome == VerificationOutcome::UNDELIVERABLE)

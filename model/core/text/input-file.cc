@@ -6,6 +6,7 @@
 
 #include "input-file.h"
 
+#include "ns3/text-format.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
@@ -49,8 +50,7 @@ ReadInputFile(const std::string& path, std::size_t largest, InputKind kind)
         bytes.append(part.data(), static_cast<std::size_t>(stream.gcount()));
         if (bytes.size() > largest)
         {
-            throw std::invalid_argument("it has more than " + std::to_string(largest >> 20) +
-                                        " MB");
+            throw std::invalid_argument(Format("it has more than {} MB", largest >> 20));
         }
     }
     if (stream.bad())

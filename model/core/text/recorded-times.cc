@@ -6,9 +6,10 @@
 
 #include "recorded-times.h"
 
+#include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 #include "ns3/utf8.h"
-#include "ns3/scenario-quantity.h"
 #include "ns3/written-text.h"
 
 #include <algorithm>
@@ -732,8 +733,11 @@ RecordedTimesError::RecordedTimesError(int line,
                                        const std::string& expected,
                                        const std::string& got,
                                        const std::string& hint)
-    : std::invalid_argument("line " + std::to_string(line) + ": expected " + expected + ", got '" +
-                            QuoteText(got) + "'" + (hint.empty() ? "" : " (" + hint + ")")),
+    : std::invalid_argument(Format("line {}: expected {}, got '{}'{}",
+                                   line,
+                                   expected,
+                                   QuoteText(got),
+                                   hint.empty() ? "" : " (" + hint + ")")),
       line(line),
       expected(expected),
       got(got),

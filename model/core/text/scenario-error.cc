@@ -7,6 +7,7 @@
 #include "scenario-error.h"
 
 #include "ns3/diagnostic-code.h"
+#include "ns3/text-format.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
@@ -87,11 +88,13 @@ Diagnostic::GetMessage() const
     }
     else
     {
-        message = (reason.empty() ? "" : reason + ": ") + "expected " + QuoteText(expected, LONGEST_PART);
+        message = Format("{}expected {}",
+                         reason.empty() ? "" : reason + ": ",
+                         QuoteText(expected, LONGEST_PART));
         message += ", got " + (shown.empty() ? "nothing" : shown);
         message += hint.empty() ? "" : " (" + QuoteText(hint, LONGEST_PART) + ")";
     }
-    return more == 0 ? message : message + " (and " + std::to_string(more) + " more)";
+    return more == 0 ? message : Format("{} (and {} more)", message, more);
 }
 
 std::string

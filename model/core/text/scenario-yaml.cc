@@ -9,6 +9,7 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/scenario-notation.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/text-format.h"
 #include "ns3/text-pattern.h"
 #include "ns3/utf8.h"
 #include "ns3/written-text.h"
@@ -522,8 +523,10 @@ WriteYamlLine(const ScenarioValue& value)
     case ScenarioValue::Kind::MAP:
         for (const auto& entry : value.entries)
         {
-            out += (out.empty() ? "" : ", ") + WriteScalar(entry.key) + ": " +
-                   WriteYamlLine(entry.value);
+            out += Format("{}{}: {}",
+                          out.empty() ? "" : ", ",
+                          WriteScalar(entry.key),
+                          WriteYamlLine(entry.value));
         }
         return "{" + out + "}";
     }

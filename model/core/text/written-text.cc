@@ -6,6 +6,8 @@
 
 #include "written-text.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <cstdint>
 #include <string_view>
@@ -110,8 +112,8 @@ FindOddSpace(const std::string& yaml)
                 mistake.line =
                     1 + static_cast<int>(std::count(text.begin(), text.begin() + at, '\n'));
                 const auto line = text.substr(start, text.find('\n', at) - start);
-                mistake.what = std::string(name) + " in column " +
-                               std::to_string(before.size() + 1) + " instead of a plain space";
+                mistake.what =
+                    Format("{} in column {} instead of a plain space", name, before.size() + 1);
                 mistake.text = line.substr(std::min(line.find_first_not_of(' '), line.size()));
             }
         }

@@ -6,6 +6,8 @@
 
 #include "calibration-file.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <ctime>
 #include <fstream>
@@ -45,8 +47,11 @@ DescribeHost()
     }
     utsname system{};
     uname(&system);
-    return model + ", " + std::to_string(std::thread::hardware_concurrency()) + " processors, " +
-           system.sysname + " " + system.machine;
+    return Format("{}, {} processors, {} {}",
+                  model,
+                  std::thread::hardware_concurrency(),
+                  system.sysname,
+                  system.machine);
 }
 
 std::string

@@ -15,6 +15,7 @@
 #include "ns3/input-file.h"
 #include "ns3/openssl-library.h"
 #include "ns3/profile-file.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -258,8 +259,9 @@ class CalibrationRun
                 };
                 m_file.AddEstimate(bits,
                                    getCost,
-                                   "scaled from rsa-keygen " + std::to_string(sizes.back()) +
-                                       " by the ratio in " + m_reference.GetName());
+                                   Format("scaled from rsa-keygen {} by the ratio in {}",
+                                          sizes.back(),
+                                          m_reference.GetName()));
             }
         }
     }
@@ -281,8 +283,8 @@ class CalibrationRun
 [[noreturn]] void
 RefusePath(const std::string& path)
 {
-    throw std::runtime_error(path +
-                             ": cannot be written: " + std::generic_category().message(errno));
+    throw std::runtime_error(
+        Format("{}: cannot be written: {}", path, std::generic_category().message(errno)));
 }
 
 } // namespace

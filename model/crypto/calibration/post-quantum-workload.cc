@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/post-quantum.h"
+#include "ns3/text-format.h"
 
 #include <dlfcn.h>
 #include <filesystem>
@@ -183,7 +184,8 @@ PostQuantumWorkload::PostQuantumWorkload(const std::string& openssl)
     }
     if (!HasMlKem(m_library))
     {
-        throw std::invalid_argument(expected + GetVersion() + ", which has no ML-KEM and ML-DSA");
+        throw std::invalid_argument(
+            Format("{}{}, which has no ML-KEM and ML-DSA", expected, GetVersion()));
     }
 }
 

@@ -6,6 +6,8 @@
 
 #include "bft-request-pool.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -25,9 +27,9 @@ BftRequestPool::Submit(const BftRequestId& id, const SharedBytes& request, Time 
     const auto limit =
         m_options.requestMaxBytes > 0 ? m_options.requestMaxBytes : m_options.requestBatchMaxBytes;
     const auto error = request.GetSize() > limit
-                           ? "submitted request (" + std::to_string(request.GetSize()) +
-                                 ") is bigger than request max bytes (" + std::to_string(limit) +
-                                 ")"
+                           ? Format("submitted request ({}) is bigger than request max bytes ({})",
+                                    request.GetSize(),
+                                    limit)
                            : FindDuplicate(id);
     if (!error.empty())
     {

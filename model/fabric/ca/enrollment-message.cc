@@ -7,6 +7,7 @@
 #include "enrollment-message.h"
 
 #include "ns3/pem-encoding.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <initializer_list>
@@ -337,8 +338,9 @@ ReadEnrollmentAnswer(const SharedBytes& response)
         const auto code = error.is_object() && error.contains("code") ? error.at("code") : Json(0);
         return {{},
                 {},
-                "Response from server: Error Code: " + code.dump() + " - " +
-                    FindText(error, {"message"})};
+                Format("Response from server: Error Code: {} - {}",
+                       code.dump(),
+                       FindText(error, {"message"}))};
     }
     return {ReadCertificateText(FindText(body, {"result", "Cert"})),
             ReadCertificateText(FindText(body, {"result", "ServerInfo", "CAChain"})),

@@ -6,6 +6,8 @@
 
 #include "fabric-ca-registry.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <sstream>
 
@@ -99,8 +101,10 @@ FabricCaRegistry::TryLogin(const std::string& id, const std::string& secret)
     if (identity.failures == PASSWORD_ATTEMPTS)
     {
         const auto limit = std::to_string(PASSWORD_ATTEMPTS);
-        const auto message = "Incorrect password entered " + limit +
-                             " times, max incorrect password limit of " + limit + " reached";
+        const auto message = Format(
+            "Incorrect password entered {} times, max incorrect password limit of {} reached",
+            limit,
+            limit);
         return {false, FabricCaError{401, 73, message, message}};
     }
     const auto refuse = [](const std::string& reason) {
@@ -118,8 +122,10 @@ FabricCaRegistry::TryLogin(const std::string& id, const std::string& secret)
     const auto most = identity.registration.maxEnrollments;
     if (most != -1 && identity.enrollments >= most)
     {
-        return refuse("The identity " + id + " has already enrolled " + std::to_string(most) +
-                      " times, it has reached its maximum enrollment allowance");
+        return refuse(Format("The identity {} has already enrolled {} times, it has reached its "
+                             "maximum enrollment allowance",
+                             id,
+                             most));
     }
     identity.failures = 0;
     return {true, std::nullopt};

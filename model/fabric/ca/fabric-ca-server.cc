@@ -18,6 +18,7 @@
 #include "ns3/integer.h"
 #include "ns3/random-bytes.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/uinteger.h"
 
 #include <utility>
@@ -285,8 +286,10 @@ FabricCaServer::Admit(const HttpMessage& request, Outcome& outcome)
     }
     if (!FabricCaRegistry::MayRegister(registrar, wanted))
     {
-        outcome.error =
-            FabricCaError{403, 71, "Authorization failure", outcome.id + " may not register " + id};
+        outcome.error = FabricCaError{403,
+                                      71,
+                                      "Authorization failure",
+                                      Format("{} may not register {}", outcome.id, id)};
         return;
     }
     if (wanted.secret.empty())

@@ -12,6 +12,7 @@
 #include "ns3/couch-state.h"
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/signature-policy.h"
+#include "ns3/text-format.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
@@ -177,7 +178,7 @@ ChaincodeCall::Run(bool isInit, std::string& failure)
     const auto instance = m_name + "/" + GetChannelId();
     if (!m_transaction.running.insert(instance).second)
     {
-        failure = "execute failed: txid: " + GetTxId() + "(" + GetChannelId() + ") exists";
+        failure = Format("execute failed: txid: {}({}) exists", GetTxId(), GetChannelId());
         return {};
     }
     for (const auto& arg : m_args)
@@ -442,7 +443,7 @@ ChaincodeCall::EncodePolicy(const std::string& text) const
     }
     catch (const PolicyError& error)
     {
-        throw ChaincodeError("invalid policy [" + text + "]: " + error.what());
+        throw ChaincodeError(Format("invalid policy [{}]: {}", text, error.what()));
     }
 }
 
@@ -581,7 +582,7 @@ ChaincodeCall::InvokeChaincode(const std::string& name, const std::vector<std::s
     {
         return {ChaincodeResponse::ERROR,
                 {},
-                "INVOKE_CHAINCODE failed: transaction ID: " + GetTxId() + ": " + failure};
+                Format("INVOKE_CHAINCODE failed: transaction ID: {}: {}", GetTxId(), failure)};
     }
     return response;
 }
@@ -616,7 +617,7 @@ ChaincodeCall::InvokeOnChannel(const std::string& channel,
 void
 ChaincodeCall::FailRequest(const char* request, const std::string& reason) const
 {
-    throw ChaincodeError(request + (" failed: transaction ID: " + GetTxId()) + ": " + reason);
+    throw ChaincodeError(Format("{} failed: transaction ID: {}: {}", request, GetTxId(), reason));
 }
 
 void
@@ -696,23 +697,28 @@ ChaincodeCall::OpenCollection(const char* request,
             proposal.findAccess ? proposal.findAccess(m_name, collection) : std::nullopt;
         if (!found) // the check of permissions notices it first, or else the ledger does
         {
-            FailRequest(request,
-                        needed && !CollectionConfig::FindImplicitOwner(collection)
-                            ? "collection " + GetChannelId() + "/" + m_name + "/" + collection +
-                                  " could not be found"
-                            : "collection [" + collection +
-                                  "] not defined in the collection config for chaincode [" +
-                                  m_name + "]");
+            FailRequest(
+                request,
+                needed && !CollectionConfig::FindImplicitOwner(collection)
+                    ? Format("collection {}/{}/{} could not be found",
+                             GetChannelId(),
+                             m_name,
+                             collection)
+                    : Format(
+                          "collection [{}] not defined in the collection config for chaincode [{}]",
+                          collection,
+                          m_name));
         }
         m_transaction.access.emplace(name, *found);
     }
     if (needed && !(m_transaction.access.at(name).*needed))
     {
         FailRequest(request,
-                    std::string("tx creator does not have ") +
-                        (needed == &CollectionAccess::mayRead ? "read" : "write") +
-                        " access permission on privatedata in chaincodeName:" + m_name +
-                        " collectionName: " + collection);
+                    Format("tx creator does not have {} access permission on privatedata in "
+                           "chaincodeName:{} collectionName: {}",
+                           needed == &CollectionAccess::mayRead ? "read" : "write",
+                           m_name,
+                           collection));
     }
     m_transaction.counts.bytesOut += collection.size();
     return name;

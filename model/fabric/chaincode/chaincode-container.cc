@@ -8,6 +8,8 @@
 
 #include "chaincode-call.h"
 
+#include "ns3/text-format.h"
+
 #include <utility>
 
 namespace ns3
@@ -53,15 +55,18 @@ ChaincodeContainer::Execute(const Proposal& proposal) const
         response = call.Run(proposal.isInit, failure);
         if (!failure.empty())
         {
-            result.message = "make sure the chaincode " + proposal.chaincode +
-                             " has been successfully defined on channel " + proposal.channel +
-                             " and try again: " + failure;
+            result.message = Format("make sure the chaincode {} has been successfully defined on "
+                                    "channel {} and try again: {}",
+                                    proposal.chaincode,
+                                    proposal.channel,
+                                    failure);
         }
     }
     catch (const ChaincodeUnreachable& error)
     {
-        result.message = "error in simulation: failed to execute transaction " + proposal.txId +
-                         ": " + error.what();
+        result.message = Format("error in simulation: failed to execute transaction {}: {}",
+                                proposal.txId,
+                                error.what());
     }
     if (!result.message.empty())
     {

@@ -7,6 +7,7 @@
 #include "chaincode-stub.h"
 
 #include "ns3/shared-bytes.h"
+#include "ns3/text-format.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
@@ -35,11 +36,11 @@ CheckCompositeKeyPart(const std::string& part)
     const auto first = std::min(zero, last);
     if (first != std::string::npos)
     {
-        throw ChaincodeError(std::string("input contains unicode ") +
-                             (first == zero ? "U+0000" : "U+10FFFF") + " starting at position [" +
-                             std::to_string(first) +
-                             "]. U+0000 and U+10FFFF are not allowed in the input attribute of a "
-                             "composite key");
+        throw ChaincodeError(
+            Format("input contains unicode {} starting at position [{}]. U+0000 and U+10FFFF are "
+                   "not allowed in the input attribute of a composite key",
+                   first == zero ? "U+0000" : "U+10FFFF",
+                   first));
     }
 }
 

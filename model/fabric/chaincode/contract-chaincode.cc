@@ -6,6 +6,8 @@
 
 #include "contract-chaincode.h"
 
+#include "ns3/text-format.h"
+
 #include <charconv>
 #include <utility>
 
@@ -53,14 +55,16 @@ ContractChaincode::Invoke(ChaincodeStub& stub)
     const auto entry = functions->second.find(name);
     if (entry == functions->second.end())
     {
-        return ChaincodeResponse::Error("Function " + name + " not found in contract " + contract);
+        return ChaincodeResponse::Error(
+            Format("Function {} not found in contract {}", name, contract));
     }
     const auto parameters = stub.GetParameters();
     if (parameters.size() != entry->second.parameters)
     {
-        return ChaincodeResponse::Error("Incorrect number of params. Expected " +
-                                        std::to_string(entry->second.parameters) + ", received " +
-                                        std::to_string(parameters.size()));
+        return ChaincodeResponse::Error(
+            Format("Incorrect number of params. Expected {}, received {}",
+                   entry->second.parameters,
+                   parameters.size()));
     }
     return ChaincodeResponse::Success(entry->second.function(stub, parameters));
 }
@@ -76,9 +80,10 @@ ContractChaincode::GetInteger(const Parameters& parameters, std::size_t index)
     const auto [stop, error] = std::from_chars(begin, end, value);
     if (error != std::errc() || stop != end)
     {
-        throw ChaincodeError("Error managing parameter param" + std::to_string(index) +
-                             ". Conversion error. Value " + text +
-                             " was not passed in expected format int");
+        throw ChaincodeError(Format("Error managing parameter param{}. Conversion error. Value {} "
+                                    "was not passed in expected format int",
+                                    index,
+                                    text));
     }
     return value;
 }

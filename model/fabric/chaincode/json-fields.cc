@@ -9,6 +9,7 @@
 #include "ns3/chaincode-stub.h"
 #include "ns3/go-json.h"
 #include "ns3/result-cache.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cctype>
@@ -70,8 +71,9 @@ JsonFields::JsonFields(std::string_view json, std::string goType)
     m_object = m_document->is_null() ? nullptr : m_document.get();
     if (m_object && !m_object->is_object())
     {
-        throw ChaincodeError("json: cannot unmarshal " + Describe(*m_object) +
-                             " into Go value of type " + m_goType);
+        throw ChaincodeError(Format("json: cannot unmarshal {} into Go value of type {}",
+                                    Describe(*m_object),
+                                    m_goType));
     }
 }
 
@@ -109,8 +111,11 @@ JsonFields::Refuse(const nlohmann::json& value,
                    const std::string& goType) const
 {
     const auto structName = m_goType.substr(m_goType.rfind('.') + 1);
-    throw ChaincodeError("json: cannot unmarshal " + Describe(value) + " into Go struct field " +
-                         structName + "." + name + " of type " + goType);
+    throw ChaincodeError(Format("json: cannot unmarshal {} into Go struct field {}.{} of type {}",
+                                Describe(value),
+                                structName,
+                                name,
+                                goType));
 }
 
 std::string

@@ -6,6 +6,8 @@
 
 #include "key-value-chaincode.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <charconv>
 #include <set>
@@ -36,8 +38,7 @@ ReadCount(const std::string& text, int32_t most)
     const auto [stop, error] = std::from_chars(text.data(), end, count);
     if (error != std::errc() || stop != end || count < 0 || count > most)
     {
-        throw ChaincodeError("expected a whole number from 0 to " + std::to_string(most) +
-                             ", got '" + text + "'");
+        throw ChaincodeError(Format("expected a whole number from 0 to {}, got '{}'", most, text));
     }
     return count;
 }
@@ -240,9 +241,10 @@ KeyValueChaincode::Invoke(ChaincodeStub& stub)
     if (parameters.size() < function.parameters ||
         (parameters.size() > function.parameters && !function.takesMore))
     {
-        return ChaincodeResponse::Error("Incorrect number of params. Expected " +
-                                        std::to_string(function.parameters) + ", received " +
-                                        std::to_string(parameters.size()));
+        return ChaincodeResponse::Error(
+            Format("Incorrect number of params. Expected {}, received {}",
+                   function.parameters,
+                   parameters.size()));
     }
     return ChaincodeResponse::Success(function.run(stub, parameters));
 }

@@ -13,6 +13,7 @@
 
 #include "ns3/fabric-message.h"
 #include "ns3/random-bytes.h"
+#include "ns3/text-format.h"
 
 #include <optional>
 #include <utility>
@@ -73,15 +74,15 @@ CheckReads(const ConfigElements& current, const ConfigElements& reads)
     for (const auto& [key, element] : reads)
     {
         const auto existing = current.find(key);
-        const auto required = "the update requires " + key + " at version " +
-                              std::to_string(element.GetVersion()) + ", but it ";
+        const auto required =
+            Format("the update requires {} at version {}, but it ", key, element.GetVersion());
         if (existing == current.end())
         {
             return required + "does not exist";
         }
         if (existing->second.GetVersion() != element.GetVersion())
         {
-            return required + "is at version " + std::to_string(existing->second.GetVersion());
+            return Format("{}is at version {}", required, existing->second.GetVersion());
         }
     }
     return "";
@@ -112,20 +113,24 @@ CheckWrites(const ConfigElements& current,
         {
             if (element.GetVersion() != 0)
             {
-                return "attempted to set " + key + " to version " + version +
-                       ", but it does not exist";
+                return Format("attempted to set {} to version {}, but it does not exist",
+                              key,
+                              version);
             }
             continue; // its group changes with it, and that change is checked
         }
         if (element.GetVersion() != existing->second.GetVersion() + 1)
         {
-            return "attempted to set " + key + " to version " + version +
-                   ", but it is at version " + std::to_string(existing->second.GetVersion());
+            return Format("attempted to set {} to version {}, but it is at version {}",
+                          key,
+                          version,
+                          existing->second.GetVersion());
         }
         if (!signatures.Meet(policies.Find(existing->second.GetModPolicyPath()).get(), cost))
         {
-            return "policy " + existing->second.GetModPolicyPath() + " for " + key +
-                   " not satisfied";
+            return Format("policy {} for {} not satisfied",
+                          existing->second.GetModPolicyPath(),
+                          key);
         }
     }
     return "";
@@ -199,8 +204,9 @@ ConfigValidator::Impl::Authorize(const fabric::ConfigUpdateEnvelope& envelope,
     const auto next = result ? DecodeChannelGroup(decoded.channel, *result) : std::nullopt;
     if (outcome.error.empty() && next && next->ordererType != decoded.ordererType)
     {
-        outcome.error = "migration from the orderer type " + decoded.ordererType + " to " +
-                        next->ordererType + " is not simulated";
+        outcome.error = Format("migration from the orderer type {} to {} is not simulated",
+                               decoded.ordererType,
+                               next->ordererType);
     }
     if (outcome.error.empty() && next &&
         EncodeConsenterMapping(next->bft.consenters) !=
@@ -321,7 +327,7 @@ ConfigValidator::Validate(const SharedBytes& configEnvelope, MspManager& msps, C
     fabric::ConfigEnvelope message;
     if (!DecodeMessage(message, configEnvelope) || message.config().sequence() != GetSequence() + 1)
     {
-        outcome.error = "not the configuration after number " + std::to_string(GetSequence());
+        outcome.error = Format("not the configuration after number {}", GetSequence());
         return outcome;
     }
     outcome = JudgeUpdate(EncodeMessage(message.last_update()), msps, crypto);

@@ -14,6 +14,7 @@
 #include "ns3/scenario-error.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <array>
@@ -157,7 +158,7 @@ ReadRaft(const ConfigtxSection& orderer)
         {
             options.Attempt([&] {
                 options.Refuse("ElectionTick",
-                               "more than HeartbeatTick, " + std::to_string(raft.heartbeatTick));
+                               Format("more than HeartbeatTick, {}", raft.heartbeatTick));
             });
         }
     });
@@ -253,7 +254,7 @@ ReadSmartBft(const ConfigtxSection& orderer)
         if (time(longer).IsStrictlyPositive() && time(shorter) > time(longer))
         {
             section.Attempt([&] {
-                section.Refuse(shorter, "at most " + longer + ", " + section.GetText(longer));
+                section.Refuse(shorter, Format("at most {}, {}", longer, section.GetText(longer)));
             });
         }
     };
@@ -303,7 +304,7 @@ ReadBatchSize(const ConfigtxSection& orderer)
     const bool hasPreferred = section.Take("PreferredMaxBytes", bytes, size.preferredMaxBytes);
     if (hasAbsolute && hasPreferred && size.preferredMaxBytes > size.absoluteMaxBytes)
     {
-        const auto most = "at most AbsoluteMaxBytes, " + std::to_string(size.absoluteMaxBytes);
+        const auto most = Format("at most AbsoluteMaxBytes, {}", size.absoluteMaxBytes);
         section.Attempt([&] { section.Refuse("PreferredMaxBytes", most + " B"); });
     }
     return size;

@@ -6,6 +6,8 @@
 
 #include "implicit-meta-policy.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <array>
 #include <map>
@@ -68,8 +70,9 @@ ImplicitMetaDefinition::Parse(const std::string& text)
     const auto subPolicy = space == std::string::npos ? std::string() : text.substr(space + 1);
     if (subPolicy.empty() || subPolicy.find(' ') != std::string::npos)
     {
-        throw PolicyError("position " + std::to_string(rule->size() + 2) +
-                          ": expected the name of a policy, got '" + subPolicy + "'");
+        throw PolicyError(Format("position {}: expected the name of a policy, got '{}'",
+                                 rule->size() + 2,
+                                 subPolicy));
     }
     return {static_cast<ImplicitMetaRule>(rule - RULES.begin()), subPolicy};
 }

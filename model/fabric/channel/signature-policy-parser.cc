@@ -6,6 +6,8 @@
 
 #include "signature-policy-parser.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <optional>
 
@@ -109,7 +111,7 @@ SignaturePolicyParser::ParseGate(uint32_t depth)
     }
     if (depth >= MAX_DEPTH)
     {
-        Refuse(start, "at most " + std::to_string(MAX_DEPTH) + " gates within each other");
+        Refuse(start, Format("at most {} gates within each other", MAX_DEPTH));
     }
     Expect('(');
     SkipSpace();
@@ -131,7 +133,7 @@ SignaturePolicyParser::ParseGate(uint32_t depth)
     // One more than there are is allowed and never met: policyparser.go, secondPass.
     if (isOutOf && rule.required > parts + 1)
     {
-        Refuse(number, "a number from 0 to " + std::to_string(parts + 1));
+        Refuse(number, Format("a number from 0 to {}", parts + 1));
     }
     rule.required = isOutOf ? rule.required : isAnd ? parts : 1;
     return rule;
@@ -220,11 +222,12 @@ void
 SignaturePolicyParser::Refuse(std::size_t position, const std::string& expected) const
 {
     const auto rest = m_text.substr(std::min(position, m_text.size()));
-    throw PolicyError("position " + std::to_string(position + 1) + ": expected " + expected +
-                      ", got " +
-                      (rest.empty()           ? "the end"
-                       : rest.size() > QUOTED ? "'" + rest.substr(0, QUOTED) + "…'"
-                                              : "'" + rest + "'"));
+    throw PolicyError(Format("position {}: expected {}, got {}",
+                             position + 1,
+                             expected,
+                             rest.empty()           ? "the end"
+                             : rest.size() > QUOTED ? "'" + rest.substr(0, QUOTED) + "…'"
+                                                    : "'" + rest + "'"));
 }
 
 } // namespace iotledger

@@ -11,6 +11,7 @@
 #include "signature-policy-parser.h"
 
 #include "ns3/fabric-message.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <numeric>
@@ -289,7 +290,7 @@ SignaturePolicy::ToString(const Rule& rule) const
         return "OR(" + parts + ")";
     }
     return rule.required == all ? "AND(" + parts + ")"
-                                : "OutOf(" + std::to_string(rule.required) + ", " + parts + ")";
+                                : Format("OutOf({}, {})", rule.required, parts);
 }
 
 const SignaturePolicy::Rule&

@@ -13,6 +13,7 @@
 #include "ns3/fabric-proposal.h"
 #include "ns3/layout-sampler.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -32,7 +33,7 @@ const char* const NO_RESPONSES = "No valid responses from any peers. Errors:";
 std::string
 FormatPeerError(const std::string& peer, const std::string& status, const std::string& message)
 {
-    return " peer=" + peer + ", status=" + status + ", message=" + message;
+    return Format(" peer={}, status={}, message={}", peer, status, message);
 }
 
 } // namespace
@@ -96,7 +97,7 @@ DirectTransaction::Evaluate(std::size_t first, std::size_t tried)
                  HandleEvaluated(message);
                  return;
              }
-             m_refusals += (m_refusals.empty() ? "" : ", ") + peer + ": " + status.message;
+             m_refusals += Format("{}{}: {}", m_refusals.empty() ? "" : ", ", peer, status.message);
              Evaluate(first, tried + 1);
          });
 }
@@ -182,8 +183,9 @@ DirectTransaction::AskNextLayout()
     if (endorsers.empty())
     {
         Fail(GrpcCode::ABORTED,
-             std::string(NO_RESPONSES) + " peer=undefined, status=grpc, message=" +
-                 (m_hasMismatch ? "Peer endorsements do not match" : "Endorsement has failed"));
+             Format("{} peer=undefined, status=grpc, message={}",
+                    NO_RESPONSES,
+                    m_hasMismatch ? "Peer endorsements do not match" : "Endorsement has failed"));
         return;
     }
     m_waiting = static_cast<uint32_t>(endorsers.size());
@@ -428,8 +430,10 @@ DirectTransaction::HandleTimeout()
     }
     const auto seconds = static_cast<int64_t>(m_direct.m_commitStatusTimeout.GetSeconds());
     Fail(GrpcCode::DEADLINE_EXCEEDED,
-         "Event strategy not satisfied within the timeout period of " + std::to_string(seconds) +
-             " seconds. No response received from peers: " + peers);
+         Format("Event strategy not satisfied within the timeout period of {} seconds. No response "
+                "received from peers: {}",
+                seconds,
+                peers));
 }
 
 void

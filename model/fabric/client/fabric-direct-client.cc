@@ -15,6 +15,7 @@
 #include "ns3/class-log.h"
 #include "ns3/seek-request.h"
 #include "ns3/string.h"
+#include "ns3/text-format.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -304,12 +305,13 @@ FabricDirectClient::Ask(const DiscoveryKey& key,
                     Learn(key, std::move(channel), {});
                     return;
                 }
-                Learn(key,
-                      nullptr,
-                      status.IsOk()
-                          ? GrpcStatus{GrpcCode::FAILED_PRECONDITION,
-                                       "DiscoveryService: " + key.second + " error: " + refusal}
-                          : status);
+                Learn(
+                    key,
+                    nullptr,
+                    status.IsOk()
+                        ? GrpcStatus{GrpcCode::FAILED_PRECONDITION,
+                                     Format("DiscoveryService: {} error: {}", key.second, refusal)}
+                        : status);
             });
         });
 }

@@ -8,6 +8,8 @@
 
 #include "mango-query.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
@@ -56,8 +58,9 @@ ReadIndexMap(const CouchJson& map, CouchIndex& index)
         {
             const std::string message = error.what();
             const std::string mark = "Reason:";
-            const auto expected = "a value of " + entry.key() + " that CouchDB accepts (" +
-                                  message.substr(message.find(mark) + mark.size()) + ")";
+            const auto expected = Format("a value of {} that CouchDB accepts ({})",
+                                         entry.key(),
+                                         message.substr(message.find(mark) + mark.size()));
             if (entry.key() == "fields" && !IsPackaged(*entry))
             {
                 throw std::invalid_argument(expected);

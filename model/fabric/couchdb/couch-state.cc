@@ -14,6 +14,7 @@
 
 #include "ns3/ordered-envelope.h"
 #include "ns3/private-write-set.h"
+#include "ns3/text-format.h"
 #include "ns3/written-keys.h"
 
 #include <algorithm>
@@ -387,8 +388,11 @@ CouchState::HandleWrite(const std::string& name,
     if (document && m_refusal.empty() && value->size() + VERSION_FIELD > LARGEST_DOCUMENT &&
         MeasureCouchJson(*document) + VERSION_FIELD > LARGEST_DOCUMENT)
     {
-        m_refusal = "the key '" + key + "' of " + name + " has " + std::to_string(value->size()) +
-                    " B of JSON, and max_document_size is " + std::to_string(LARGEST_DOCUMENT);
+        m_refusal = Format("the key '{}' of {} has {} B of JSON, and max_document_size is {}",
+                           key,
+                           name,
+                           value->size(),
+                           LARGEST_DOCUMENT);
     }
     if (isCached)
     {

@@ -6,6 +6,8 @@
 
 #include "mango-query.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <array>
 #include <sstream>
@@ -41,9 +43,9 @@ DecodeQuery(const std::string& text)
         }
         const char letter = text[std::max<std::size_t>(error.byte, 1) - 1];
         throw std::invalid_argument(
-            "invalid character " +
-            (letter >= ' ' && letter <= '~' ? std::string{'\'', letter, '\'', ' '} : "") +
-            "at byte " + std::to_string(error.byte));
+            Format("invalid character {}at byte {}",
+                   letter >= ' ' && letter <= '~' ? std::string{'\'', letter, '\'', ' '} : "",
+                   error.byte));
     }
     catch (const CouchJson::out_of_range&) // a number beyond a double
     {
@@ -79,7 +81,10 @@ WriteShape(const CouchJson& selector)
             }
             inner += "]";
         }
-        text += (text.empty() ? "" : ", ") + WriteCouchJson(CouchJson(entry.key())) + ": " + inner;
+        text += Format("{}{}: {}",
+                       text.empty() ? "" : ", ",
+                       WriteCouchJson(CouchJson(entry.key())),
+                       inner);
     }
     return "{" + text + "}";
 }

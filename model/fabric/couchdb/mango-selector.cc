@@ -8,6 +8,8 @@
 
 #include "mango-pattern.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <stdexcept>
 
@@ -23,7 +25,7 @@ namespace
 RefuseArgument(const std::string& name, const CouchJson& argument)
 {
     RefuseCouchRequest("bad_arg",
-                       "Bad argument for operator " + name + ": " + WriteCouchJson(argument));
+                       Format("Bad argument for operator {}: {}", name, WriteCouchJson(argument)));
 }
 
 bool
@@ -39,8 +41,10 @@ HasEqual(const CouchJson& values, const CouchJson& wanted, bool isRaw = false)
 void
 RefuseCouchRequest(const std::string& error, const std::string& reason)
 {
-    throw std::invalid_argument("error handling CouchDB request. Error:" + error +
-                                ",  Status Code:400,  Reason:" + reason);
+    throw std::invalid_argument(
+        Format("error handling CouchDB request. Error:{},  Status Code:400,  Reason:{}",
+               error,
+               reason));
 }
 
 MangoSelector::MangoSelector(const CouchJson& selector)

@@ -11,6 +11,7 @@
 
 #include "ns3/block-hash.h"
 #include "ns3/fabric-message.h"
+#include "ns3/text-format.h"
 
 namespace ns3
 {
@@ -24,8 +25,9 @@ std::string
 SpellVersionOf(const VersionedValue* entry)
 {
     return !entry ? "<nil>"
-                  : "{BlockNum: " + std::to_string(entry->version.block) +
-                        ", TxNum: " + std::to_string(entry->version.transaction) + "}";
+                  : Format("{{BlockNum: {}, TxNum: {}}}",
+                           entry->version.block,
+                           entry->version.transaction);
 }
 
 /// @return the entry of a namespace, which is added in the order of names if it is new
@@ -63,9 +65,10 @@ PrivateSimulator::Get(const Name& name, const std::string& key, std::string& err
     const auto* hashed = m_state.Find(GetHashedNamespace(name.first, name.second), Sha256({key}));
     if (value && hashed ? value->version != hashed->version : value != hashed)
     {
-        error = "private data matching public hash version is not available. Public hash version "
-                "= " +
-                SpellVersionOf(hashed) + ", Private data version = " + SpellVersionOf(value);
+        error = Format("private data matching public hash version is not available. Public hash "
+                       "version = {}, Private data version = {}",
+                       SpellVersionOf(hashed),
+                       SpellVersionOf(value));
         return std::nullopt;
     }
     auto& recorded = m_collections[name];

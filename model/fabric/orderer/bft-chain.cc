@@ -17,6 +17,7 @@
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/scale-time.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -186,8 +187,8 @@ BftChain::Pool(Submission submission)
     const auto envelope = OrderedEnvelope::Parse(submission.envelope).value();
     if (envelope.type != fabric::ENDORSER_TRANSACTION && !envelope.IsConfig())
     {
-        submission.done("transaction of type " + std::to_string(envelope.type) +
-                        " is not allowed to be included in blocks");
+        submission.done(Format("transaction of type {} is not allowed to be included in blocks",
+                               envelope.type));
         return;
     }
     if (submission.sequence < m_ledger.GetValidator().GetSequence())
@@ -390,7 +391,7 @@ BftChain::Assemble(const fabric::BftViewMetadata& metadata, BftBatch batch, Time
         cut.reason == BlockCutReason::TIMEOUT&& waited <= config.bft.options.requestBatchMaxInterval
             ? causes->Gather(keys, CauseObserver::Kind::TIMER, "bft-batch-interval")
             : causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait in the request pool");
-        causes->NameSubject("block " + std::to_string(number));
+        causes->NameSubject(Format("block {}", number));
         causes->Hold(CauseObserver::Key::Of(config.channel, number, CauseObserver::BLOCK_CUT));
     }
     m_observer.cut(number, cut);

@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/block-causes.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <utility>
 
@@ -143,7 +144,7 @@ ChainSupport::Forward(uint64_t to, ConsensusChain::Submission submission)
     auto* link = FindLink(to);
     if (!link)
     {
-        submission.done("there is no other orderer with the id " + std::to_string(to));
+        submission.done(Format("there is no other orderer with the id {}", to));
         return;
     }
     m_sender->Submit(m_context.costs->forward.Of(submission.envelope.GetSize()),

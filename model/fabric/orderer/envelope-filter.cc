@@ -15,6 +15,7 @@
 #include "ns3/fabric-signer.h"
 #include "ns3/msp-manager.h"
 #include "ns3/signed-bytes.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -102,8 +103,9 @@ EnvelopeFilter::Judge(const OrderedEnvelope& envelope, int64_t epoch, EnvelopeVe
     const auto limit = m_config.GetConfig().batchSize.absoluteMaxBytes;
     if (envelope.GetSize() > limit)
     {
-        return "message payload is " + std::to_string(envelope.GetSize()) +
-               " bytes and exceeds maximum allowed " + std::to_string(limit) + " bytes";
+        return Format("message payload is {} bytes and exceeds maximum allowed {} bytes",
+                      envelope.GetSize(),
+                      limit);
     }
     auto& crypto = *m_signer.GetCrypto();
     MspJudgement judgement;

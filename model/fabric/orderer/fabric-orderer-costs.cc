@@ -6,6 +6,7 @@
 
 #include "fabric-orderer-costs.h"
 
+#include "ns3/text-format.h"
 #include "ns3/uinteger.h"
 
 #include <string>
@@ -65,12 +66,12 @@ FabricOrdererCosts::AddCost(TypeId& tid,
     const std::string source = "Source: estimated share of what an orderer's process was measured "
                                "to take (see FabricOrdererCosts).";
     tid.AddAttribute(name + "Cost",
-                     "CPU time of " + what + ", each. " + source,
+                     Format("CPU time of {}, each. {}", what, source),
                      TimeValue(each),
                      MakeTimeAccessor(&Costs::SetEach<cost>, &Costs::GetEach<cost>),
                      MakeTimeChecker(Time(0)));
     tid.AddAttribute(name + "KilobyteCost",
-                     "CPU time of " + what + ", per 1024 B. " + source,
+                     Format("CPU time of {}, per 1024 B. {}", what, source),
                      TimeValue(kilobyte),
                      MakeTimeAccessor(&Costs::SetKilobyte<cost>, &Costs::GetKilobyte<cost>),
                      MakeTimeChecker(Time(0)));

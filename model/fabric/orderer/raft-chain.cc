@@ -16,6 +16,7 @@
 #include "ns3/orderer-ledger.h"
 #include "ns3/raft-codec.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -173,8 +174,9 @@ RaftChain::CheckConfig(const SharedBytes& envelope) const
     {
         return "";
     }
-    return std::to_string(active.size()) + " out of " + std::to_string(present.size()) +
-           " nodes are alive, configuration will result in quorum loss";
+    return Format("{} out of {} nodes are alive, configuration will result in quorum loss",
+                  active.size(),
+                  present.size());
 }
 
 bool
@@ -335,7 +337,7 @@ RaftChain::Forward(uint64_t leader, const Submission& submission)
         }
     };
     Simulator::Schedule(RPC_TIMEOUT, m_life.Bind([answer, leader] {
-        answer("timed out (7s) waiting on forwarding to " + std::to_string(leader));
+        answer(Format("timed out (7s) waiting on forwarding to {}", leader));
     }));
     const auto consenter = m_consenters.GetKnown().find(leader);
     if (consenter == m_consenters.GetKnown().end())

@@ -17,6 +17,7 @@
 #include "ns3/class-log.h"
 #include "ns3/scale-time.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <utility>
 
@@ -85,7 +86,7 @@ BlockCommitter::Validate(const SharedBytes& bytes)
         causes->Resume({&m_channel, number},
                        CauseObserver::Kind::QUEUE,
                        "wait behind earlier blocks");
-        causes->NameSubject("validation of block " + std::to_string(number));
+        causes->NameSubject(Format("validation of block {}", number));
     }
     SetCommitting(true);
     m_stageBegan = Simulator::Now();
@@ -146,7 +147,7 @@ BlockCommitter::Decode(const std::vector<uint8_t>& codes)
     }
     if (auto* causes = CauseObserver::Get())
     {
-        causes->NameSubject("decoding of block " + std::to_string(m_block->GetNumber()));
+        causes->NameSubject(Format("decoding of block {}", m_block->GetNumber()));
     }
     m_runtime.Run(cost, [this] { GatherPrivateData(); });
 }
@@ -164,7 +165,7 @@ BlockCommitter::Append()
 {
     if (auto* causes = CauseObserver::Get())
     {
-        causes->NameSubject("commit of block " + std::to_string(m_block->GetNumber()));
+        causes->NameSubject(Format("commit of block {}", m_block->GetNumber()));
     }
     m_stageBegan = Simulator::Now();
     m_bytes += m_privateData.GetBytes();

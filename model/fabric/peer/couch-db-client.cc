@@ -12,6 +12,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/fabric-ledger.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 
@@ -86,14 +87,14 @@ CouchDbClient::SetCommitting(bool isCommitting)
 void
 CouchDbClient::Preload(const fabric::Block& block, const std::vector<uint8_t>& codes, Done done)
 {
-    const auto subject = "commit of block " + std::to_string(block.header().number());
+    const auto subject = Format("commit of block {}", block.header().number());
     Start({m_state->Preload(block, codes), "", subject, std::move(done)});
 }
 
 void
 CouchDbClient::Write(uint64_t block, Done done)
 {
-    Start({m_state->TakeWrites(), "", "commit of block " + std::to_string(block), std::move(done)});
+    Start({m_state->TakeWrites(), "", Format("commit of block {}", block), std::move(done)});
 }
 
 const std::string&

@@ -11,6 +11,7 @@
 #include "ns3/grpc-headers.h"
 #include "ns3/protobuf-coding.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <utility>
 
@@ -45,9 +46,9 @@ ConcurrencyLimit::Release()
 GrpcStatus
 ConcurrencyLimit::GetRefusal() const
 {
-    return {GrpcCode::UNKNOWN,
-            "too many requests for " + m_service + ", exceeding concurrency limit (" +
-                std::to_string(m_limit) + ")"};
+    return {
+        GrpcCode::UNKNOWN,
+        Format("too many requests for {}, exceeding concurrency limit ({})", m_service, m_limit)};
 }
 
 void

@@ -13,6 +13,7 @@
 
 #include "ns3/fabric-message.h"
 #include "ns3/layout-sampler.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -210,8 +211,9 @@ GatewayEndorsement::Start()
     if (m_firstChoices.empty())
     {
         m_done({GrpcCode::FAILED_PRECONDITION,
-                "no peers available to evaluate chaincode " + m_unpacked.chaincode +
-                    " in channel " + m_channel.GetName()},
+                Format("no peers available to evaluate chaincode {} in channel {}",
+                       m_unpacked.chaincode,
+                       m_channel.GetName())},
                {});
         return;
     }

@@ -14,6 +14,7 @@
 
 #include "ns3/bft-consenters.h"
 #include "ns3/fabric-message.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -31,8 +32,9 @@ namespace
 std::string
 DescribeUnknown(const std::string& channel)
 {
-    return "failed to get config for channel [" + channel +
-           "]: could not get last config for channel " + channel;
+    return Format("failed to get config for channel [{}]: could not get last config for channel {}",
+                  channel,
+                  channel);
 }
 
 } // namespace
@@ -101,10 +103,11 @@ GatewayService::HandleEvaluate(const SharedBytes& bytes, const Call& call)
         if (groups.count(m_directory.GetMsp()) == 0)
         {
             call->Fail(GrpcCode::FAILED_PRECONDITION,
-                       "no endorsers found in the gateway's organization; retry specifying target "
-                       "organization(s) to protect transient data: no peers available to evaluate "
-                       "chaincode " +
-                           unpacked->chaincode + " in channel " + channel);
+                       Format("no endorsers found in the gateway's organization; retry specifying "
+                              "target organization(s) to protect transient data: no peers "
+                              "available to evaluate chaincode {} in channel {}",
+                              unpacked->chaincode,
+                              channel));
             return;
         }
     }
@@ -205,11 +208,11 @@ GatewayService::HandleEndorse(const SharedBytes& bytes, const Call& call)
     auto* channel = FindChannel(unpacked->channelHeader.channel_id());
     if (!channel)
     {
-        call->Fail(
-            GrpcCode::FAILED_PRECONDITION,
-            "no combination of peers can be derived which satisfy the endorsement policy: No "
-            "metadata was found for chaincode " +
-                unpacked->chaincode + " in channel " + unpacked->channelHeader.channel_id());
+        call->Fail(GrpcCode::FAILED_PRECONDITION,
+                   Format("no combination of peers can be derived which satisfy the endorsement "
+                          "policy: No metadata was found for chaincode {} in channel {}",
+                          unpacked->chaincode,
+                          unpacked->channelHeader.channel_id()));
         return;
     }
     const auto endorsement = std::make_shared<GatewayEndorsement>(
@@ -315,8 +318,9 @@ GatewayService::SubmitToAll(const SharedBytes& envelope,
                       response.info() == "failed to submit request: request already exists"));
                 if (!isAccepted)
                 {
-                    fail("received unsuccessful response from orderer: status=" +
-                         fabric::Status_Name(response.status()) + ", info=" + response.info());
+                    fail(Format("received unsuccessful response from orderer: status={}, info={}",
+                                fabric::Status_Name(response.status()),
+                                response.info()));
                 }
                 else if (++tally->accepted == quorum)
                 {
@@ -369,7 +373,7 @@ GatewayService::Submit(const SharedBytes& envelope,
             const auto name = fabric::Status_Name(response.status());
             call->Fail(GrpcCode::ABORTED,
                        "received unsuccessful response from orderer: " +
-                           (triesAll ? "status=" + name + ", info=" + response.info() : name));
+                           (triesAll ? Format("status={}, info={}", name, response.info()) : name));
         }));
     stream->SetEndedCallback(m_runtime.Guard([=](const GrpcStatus& status) {
         if (triesAll || status.code == GrpcCode::UNAVAILABLE)

@@ -13,6 +13,7 @@
 #include "ns3/chaincode-stub.h"
 #include "ns3/fabric-message.h"
 #include "ns3/protobuf-coding.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <array>
@@ -80,16 +81,19 @@ GetBlockByNumber(const FabricLedger& ledger, const std::string& text)
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
     if (error != std::errc() || end != text.data() + text.size())
     {
-        return RefuseQuery(
-            "Failed to parse block number with error strconv.ParseUint: parsing \"" +
-            QuoteArgument(text) + "\": " +
-            (error == std::errc::result_out_of_range ? "value out of range" : "invalid syntax"));
+        return RefuseQuery(Format(
+            "Failed to parse block number with error strconv.ParseUint: parsing \"{}\": {}",
+            QuoteArgument(text),
+            error == std::errc::result_out_of_range ? "value out of range" : "invalid syntax"));
     }
     const auto block = ledger.GetBlock(number == UINT64_MAX ? ledger.GetHeight() - 1 : number);
     const auto name = std::to_string(number);
-    return block.IsEmpty() ? RefuseQuery("Failed to get block number " + name +
-                                         ", error no such block number [" + name + "] in index")
-                           : AnswerQuery(block);
+    return block.IsEmpty()
+               ? RefuseQuery(Format(
+                     "Failed to get block number {}, error no such block number [{}] in index",
+                     name,
+                     name))
+               : AnswerQuery(block);
 }
 
 ChaincodeContainer::Result
@@ -97,9 +101,10 @@ GetBlockByHash(const FabricLedger& ledger, const std::string& hash)
 {
     const auto number = ledger.GetBlocks().FindByHash(SharedBytes(hash));
     return number ? AnswerQuery(ledger.GetBlock(*number))
-                  : RefuseQuery("Failed to get block hash " + QuoteArgument(hash) +
-                                ", error no such block hash [" + SharedBytes(hash).ToHex() +
-                                "] in index");
+                  : RefuseQuery(Format(
+                        "Failed to get block hash {}, error no such block hash [{}] in index",
+                        QuoteArgument(hash),
+                        SharedBytes(hash).ToHex()));
 }
 
 /// @param wantsBlock the whole block, instead of the transaction with its validation code
@@ -109,10 +114,11 @@ GetByTransaction(const FabricLedger& ledger, const std::string& id, bool wantsBl
     const auto position = ledger.FindTransaction(id);
     if (!position)
     {
-        return RefuseQuery(
-            (wantsBlock ? "Failed to get block for txID " : "Failed to get transaction with id ") +
-            QuoteArgument(id) + ", error no such transaction ID [" + QuoteArgument(id) +
-            "] in index");
+        return RefuseQuery(Format("{}{}, error no such transaction ID [{}] in index",
+                                  wantsBlock ? "Failed to get block for txID "
+                                             : "Failed to get transaction with id ",
+                                  QuoteArgument(id),
+                                  QuoteArgument(id)));
     }
     const auto bytes = ledger.GetBlock(position->block);
     if (wantsBlock)
@@ -136,7 +142,7 @@ QueryLedger(const PeerRuntime& runtime,
 {
     if (arguments.size() < 2)
     {
-        return RefuseQuery("Incorrect number of arguments, " + std::to_string(arguments.size()));
+        return RefuseQuery(Format("Incorrect number of arguments, {}", arguments.size()));
     }
     const auto function = QuoteArgument(arguments[0]);
     if (function != "GetChainInfo" && arguments.size() < 3)
@@ -156,8 +162,8 @@ QueryLedger(const PeerRuntime& runtime,
     cost += verdict.cost;
     if (!verdict.identity)
     {
-        return RefuseQuery("access denied for [" + function + "][" + channel->first + "]: [" +
-                           verdict.error + "]");
+        return RefuseQuery(
+            Format("access denied for [{}][{}]: [{}]", function, channel->first, verdict.error));
     }
     const auto& ledger = channel->second->kept.ledger;
     if (function == "GetChainInfo")

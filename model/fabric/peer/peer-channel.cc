@@ -18,6 +18,7 @@
 #include "ns3/lifecycle-chaincode.h"
 #include "ns3/protobuf-coding.h"
 #include "ns3/signature-policy.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <numeric>
@@ -194,8 +195,10 @@ PeerChannel::Authorize(const SignedBytes& claimed, const std::string& resource)
 std::string
 PeerChannel::DescribeRefusal(const std::string& resource) const
 {
-    return "Failed evaluating policy on signed data during check policy on channel [" + GetName() +
-           "] with policy [" + kept.config->GetPolicies().GetGuard(resource) + "]";
+    return Format("Failed evaluating policy on signed data during check policy on channel [{}] "
+                  "with policy [{}]",
+                  GetName(),
+                  kept.config->GetPolicies().GetGuard(resource));
 }
 
 std::shared_ptr<const Policy>

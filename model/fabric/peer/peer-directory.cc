@@ -12,6 +12,7 @@
 
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -155,9 +156,9 @@ PeerDirectory::Judge(const Endorser::Outcome& outcome)
     {
         const bool isPeers = outcome.response.payload().empty() && response.status() == 500;
         answer.code = isPeers ? GrpcCode::ABORTED : GrpcCode::UNKNOWN;
-        answer.message = isPeers ? response.message()
-                                 : "chaincode response " + std::to_string(response.status()) +
-                                       ", " + response.message();
+        answer.message =
+            isPeers ? response.message()
+                    : Format("chaincode response {}, {}", response.status(), response.message());
         answer.isRetried = isPeers;
     }
     return answer;

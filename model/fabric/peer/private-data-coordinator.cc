@@ -13,6 +13,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -58,7 +59,7 @@ PrivateDataCoordinator::Retrieve(const Transactions& transactions,
     }
     if (auto* causes = CauseObserver::Get())
     {
-        causes->NameSubject("private data of block " + std::to_string(m_channel.GetHeight()));
+        causes->NameSubject(Format("private data of block {}", m_channel.GetHeight()));
     }
     const auto others = std::count_if(m_writes.begin(), m_writes.end(), [](const auto& writes) {
         return !writes.isEligible;

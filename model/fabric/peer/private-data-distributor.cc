@@ -10,6 +10,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/cause-observer.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <set>
@@ -69,11 +70,13 @@ PrivateDataDistributor::Start(const std::shared_ptr<Distribution>& distribution)
         if (collection && chosen.size() < collection->requiredPeerCount)
         {
             Fail(*distribution,
-                 "could not build private data dissemination plan for chaincode " + set.chaincode +
-                     " and collection " + set.collection +
-                     ": required to disseminate to at least " +
-                     std::to_string(collection->requiredPeerCount) + " peers, but know of only " +
-                     std::to_string(chosen.size()) + " eligible peers");
+                 Format("could not build private data dissemination plan for chaincode {} and "
+                        "collection {}: required to disseminate to at least {} peers, but know of "
+                        "only {} eligible peers",
+                        set.chaincode,
+                        set.collection,
+                        collection->requiredPeerCount,
+                        chosen.size()));
             return;
         }
         plan.emplace_back(collection, std::move(chosen));
@@ -166,8 +169,9 @@ PrivateDataDistributor::Finish(const std::shared_ptr<Distribution>& distribution
     if (distribution->failures > 0)
     {
         Fail(*distribution,
-             "Failed disseminating " + std::to_string(distribution->failures) + " out of " +
-                 std::to_string(distribution->pushes) + " private dissemination plans");
+             Format("Failed disseminating {} out of {} private dissemination plans",
+                    distribution->failures,
+                    distribution->pushes));
         return;
     }
     Store(*distribution->channel,
@@ -180,8 +184,10 @@ PrivateDataDistributor::Finish(const std::shared_ptr<Distribution>& distribution
 void
 PrivateDataDistributor::Fail(const Distribution& distribution, const std::string& reason)
 {
-    distribution.done("failed to distribute private collection, txID " + distribution.txId +
-                      ", channel " + distribution.channel->GetName() + ": " + reason);
+    distribution.done(Format("failed to distribute private collection, txID {}, channel {}: {}",
+                             distribution.txId,
+                             distribution.channel->GetName(),
+                             reason));
 }
 
 void

@@ -8,6 +8,8 @@
 
 #include "peer-machine.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cstdlib>
@@ -255,8 +257,10 @@ ChaincodeBuilder::Build() const
     }
     catch (const fs::filesystem_error& error)
     {
-        throw ProgramError("cannot be built: " + error.path1().string() + ": " +
-                           error.code().message() + " (IOT_LEDGER_CACHE says where it is built)");
+        throw ProgramError(
+            Format("cannot be built: {}: {} (IOT_LEDGER_CACHE says where it is built)",
+                   error.path1().string(),
+                   error.code().message()));
     }
     catch (const nlohmann::json::exception& error)
     {
@@ -465,9 +469,10 @@ ChaincodeBuilder::Lock(const Path& entry) const
 std::string
 ChaincodeBuilder::Run(const ProgramCommand& command) const
 {
-    const auto failure = "cannot be built: `" + command.arguments[0] + " " + command.arguments[1] +
-                         (command.arguments[1] == "run" ? " " + command.arguments[2] : "") +
-                         "` has ";
+    const auto failure = Format("cannot be built: `{} {}{}` has ",
+                                command.arguments[0],
+                                command.arguments[1],
+                                command.arguments[1] == "run" ? " " + command.arguments[2] : "");
     const ProgramLog log;
     ChildProcess tool(command, log);
     const RealWait wait(BUILD_LIMIT, failure + "not ended within 15 minutes", m_watch);
@@ -478,7 +483,7 @@ ChaincodeBuilder::Run(const ProgramCommand& command) const
     }
     if (!tool.HasSucceeded())
     {
-        throw ProgramError(failure + "ended with " + tool.GetEnd() + "\n" + log.GetTail());
+        throw ProgramError(Format("{}ended with {}\n{}", failure, tool.GetEnd(), log.GetTail()));
     }
     return log.GetTail();
 }

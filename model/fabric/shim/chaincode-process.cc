@@ -10,6 +10,7 @@
 #include "shim-transaction.h"
 
 #include "ns3/chaincode-call.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <cmath>
@@ -237,9 +238,11 @@ ChaincodeProcess::Try(const std::string* function, const std::function<void()>& 
     {
         m_hasFailed = true;
         const auto [reason, log] = Conclude(error.what());
-        m_callbacks.failed(m_settings.title + ", " +
-                           (function ? "in " + ShowInLine(*function) : "at its start") + ": it " +
-                           reason + (log.empty() ? "" : "\n" + log));
+        m_callbacks.failed(Format("{}, {}: it {}{}",
+                                  m_settings.title,
+                                  function ? "in " + ShowInLine(*function) : "at its start",
+                                  reason,
+                                  log.empty() ? "" : "\n" + log));
     }
     return !m_hasFailed;
 }
@@ -260,7 +263,7 @@ ChaincodeProcess::Conclude(std::string reason)
     if (!end.empty())
     {
         const auto line = FindErrorLine(log);
-        reason = "has ended with " + end + (line.empty() ? "" : " (" + line + ")");
+        reason = Format("has ended with {}{}", end, line.empty() ? "" : " (" + line + ")");
     }
     const auto late = std::exchange(m_lateRequest, "");
     return {reason + (late.empty() ? "" : "; before, " + late), log};
@@ -276,8 +279,11 @@ ChaincodeProcess::Recover(const std::string& when, const std::string& reason)
     const auto* next = m_settings.command.arguments.empty() ? "connects to it" : "starts it";
     m_callbacks.warned(
         "ended " + when,
-        when + ", it " + end + "; the peer " + next + " again at the next call" +
-            (log.empty() ? "" : "; see " + m_settings.logFile + " in the run's folder"));
+        Format("{}, it {}; the peer {} again at the next call{}",
+               when,
+               end,
+               next,
+               log.empty() ? "" : "; see " + m_settings.logFile + " in the run's folder"));
 }
 
 ChaincodeResponse
@@ -384,9 +390,12 @@ ChaincodeProcess::HandleStray(const ShimMessage& message)
             return ended.first == id;
         });
         const auto function = call == m_ended.end() ? "" : ShowInLine(call->second);
-        m_lateRequest = "it sent " + message.GetTypeName() + NameRequestedKey(message) +
-                        " after its function " + function + (function.empty() ? "" : " ") +
-                        "had returned (is an await missing?)";
+        m_lateRequest =
+            Format("it sent {}{} after its function {}{}had returned (is an await missing?)",
+                   message.GetTypeName(),
+                   NameRequestedKey(message),
+                   function,
+                   function.empty() ? "" : " ");
         m_callbacks.warned("late " + function, m_lateRequest);
         m_stream->Send(message.Refuse("no ledger context").Encode());
     }
@@ -414,7 +423,7 @@ ChaincodeProcess::BeginWait(const std::string& late, double limit)
 {
     const auto seconds = std::to_string(std::lround(limit));
     return {limit,
-            late + " within " + seconds + " s of real time (fabric.chaincodeTimeout)",
+            Format("{} within {} s of real time (fabric.chaincodeTimeout)", late, seconds),
             [this] {
                 m_callbacks.watch();
                 if (m_process && !m_process->GetEnd().empty())

@@ -6,6 +6,8 @@
 
 #include "child-process.h"
 
+#include "ns3/text-format.h"
+
 #include <algorithm>
 #include <array>
 #include <csignal>
@@ -106,8 +108,9 @@ Spawn(const ProgramCommand& command, int input, int output, pid_t group)
     }
     if (error != 0)
     {
-        throw ProgramError("cannot start " + arguments.front() + ": " +
-                           std::generic_category().message(error));
+        throw ProgramError(Format("cannot start {}: {}",
+                                  arguments.front(),
+                                  std::generic_category().message(error)));
     }
     return process;
 }
@@ -309,8 +312,8 @@ ChildProcess::GetEnd()
     {
         return "";
     }
-    return WIFSIGNALED(*m_status) ? "signal " + std::to_string(WTERMSIG(*m_status))
-                                  : "exit code " + std::to_string(WEXITSTATUS(*m_status));
+    return WIFSIGNALED(*m_status) ? Format("signal {}", WTERMSIG(*m_status))
+                                  : Format("exit code {}", WEXITSTATUS(*m_status));
 }
 
 bool

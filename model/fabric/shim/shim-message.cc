@@ -7,6 +7,7 @@
 #include "shim-message.h"
 
 #include "ns3/chaincode-stub.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <array>
@@ -73,7 +74,7 @@ ShimMessage::IsRequest() const
 ShimMessage
 ShimMessage::Refuse(const std::string& reason) const
 {
-    const auto text = GetTypeName() + " failed: transaction ID: " + txId + ": " + reason;
+    const auto text = Format("{} failed: transaction ID: {}: {}", GetTypeName(), txId, reason);
     return {Type::ERROR, SharedBytes(text), txId, channel};
 }
 

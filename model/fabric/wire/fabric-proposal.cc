@@ -8,6 +8,7 @@
 
 #include "ns3/block-hash.h"
 #include "ns3/fabric-message.h"
+#include "ns3/text-format.h"
 
 namespace ns3
 {
@@ -101,7 +102,7 @@ FindHeaderFault(const UnpackedProposal& up)
     if (up.channelHeader.type() != fabric::ENDORSER_TRANSACTION &&
         up.channelHeader.type() != fabric::CONFIG)
     {
-        return "invalid header type " + std::to_string(up.channelHeader.type());
+        return Format("invalid header type {}", up.channelHeader.type());
     }
     if (up.channelHeader.epoch() != 0)
     {

@@ -10,6 +10,7 @@
 #include "ns3/direct-simulator.h"
 #include "ns3/pem-encoding.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 
 #include <algorithm>
 #include <utility>
@@ -76,8 +77,9 @@ DescribeFault(const GrpcMessageReader& reader, uint32_t limit)
         return {GrpcCode::INTERNAL, "grpc: compressed flag set with identity or empty encoding"};
     }
     return {GrpcCode::RESOURCE_EXHAUSTED,
-            "grpc: received message larger than max (" + std::to_string(reader.GetClaimedSize()) +
-                " vs. " + std::to_string(limit) + ")"};
+            Format("grpc: received message larger than max ({} vs. {})",
+                   reader.GetClaimedSize(),
+                   limit)};
 }
 
 } // namespace

@@ -11,6 +11,7 @@
 #include "ns3/boolean.h"
 #include "ns3/http2-session.h"
 #include "ns3/simulator.h"
+#include "ns3/text-format.h"
 #include "ns3/tls-message-channel.h"
 #include "ns3/uinteger.h"
 
@@ -253,7 +254,7 @@ GrpcServer::Dispatch(Ptr<GrpcStream> stream)
     const auto [service, name] = SplitMethod(stream->GetMethod());
     stream->End({GrpcCode::UNIMPLEMENTED,
                  m_services.count(service) > 0
-                     ? "unknown method " + name + " for service " + service
+                     ? Format("unknown method {} for service {}", name, service)
                      : "unknown service " + service});
 }
 
