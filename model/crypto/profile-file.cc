@@ -101,7 +101,7 @@ FindFile(const ProfileKind& kind, const std::string& nameOrPath)
         variable && *variable ? std::filesystem::path(variable) / kind.folder : shipped;
     for (const auto& folder : {preferred, shipped})
     {
-        const auto path = folder / (nameOrPath + suffix);
+        const auto path = folder / (nameOrPath + ".yaml");
         std::error_code unreadable;
         if (!nameOrPath.empty() && std::filesystem::exists(path, unreadable))
         {

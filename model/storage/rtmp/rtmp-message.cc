@@ -77,7 +77,7 @@ RtmpCodec::Encode(const RtmpMessage& message)
     writer.U8(static_cast<uint8_t>(message.type));
     if (!isShort)
     {
-        writer.U32(std::byteswap(message.stream));
+        writer.U32(std::byteswap(message.stream)); // the one field in little endian
     }
     for (uint64_t done = 0; done == 0 || done < size; done += CHUNK_SIZE)
     {
