@@ -65,6 +65,7 @@ class TcpSegmentSize : public SmallNetwork, public ::testing::WithParamInterface
         stack.SetIpv4StackInstall(!GetParam());
         stack.SetIpv6StackInstall(GetParam());
         stack.InstallAll();
+        stack.AssignStreams(NodeContainer::GetGlobal(), 0); // neighbours are asked at random times
         m_remote = AddLink(router, m_servers.Get(0), serverMtu, m_server);
         for (uint32_t i = 0; i < m_devices.GetN(); ++i)
         {
