@@ -18,6 +18,7 @@
 #include "ns3/network-description.h"
 #include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
+#include "ns3/profile-file.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/rate-limit-settings.h"
 #include "ns3/run-length.h"
@@ -30,6 +31,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -216,6 +218,23 @@ OutlineMqtt(const ScenarioPoint& point)
     return mqtt;
 }
 
+/// @return the machine on which mqtt.profile was measured. @throws ScenarioError
+std::string
+ReadProfileMachine(const ScenarioPoint& point)
+{
+    try
+    {
+        return MqttBrokerProfile::Read(point.GetText("mqtt.profile")).GetMachine();
+    }
+    catch (const std::invalid_argument& error)
+    {
+        point.Refuse("mqtt.profile",
+                     "a broker profile that can be read",
+                     {},
+                     ExplainProfileError(error));
+    }
+}
+
 class MqttSection : public Section
 {
   public:
@@ -266,11 +285,7 @@ class MqttSection : public Section
         if (HasOwnBrokerProfile(point))
         {
             std::string machine;
-            point.Attempt({}, [&] {
-                point.CheckProfile("mqtt.profile", "a broker profile", [&](const auto& name) {
-                    machine = MqttBrokerProfile::Read(name).GetMachine();
-                });
-            });
+            point.Attempt({}, [&] { machine = ReadProfileMachine(point); });
             WarnOfCostsOnSlowHosts(point, {"broker"}, "the costs of mqtt.profile", machine);
         }
         if (const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds(); keepAlive > 0)

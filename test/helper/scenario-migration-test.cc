@@ -27,7 +27,7 @@ TEST(ResolvedScenario, DefaultsOfAnAbsentSectionAreLeftOut)
 namespace
 {
 
-const std::string TRAFFIC = "traffic: { duration: 1s }\n";
+const std::string TRAFFIC = "traffic: { duration: 1s, publishers: { count: 1 } }\n";
 
 /// @return a scenario that a release has stored, in today's format.
 Scenario

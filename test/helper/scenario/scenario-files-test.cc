@@ -124,7 +124,7 @@ TEST_F(ScenarioFiles, ProfilesThatASweepNamesAreBesideTheScenario)
               "  connect: 1ms\n  subscribe: 1us\n  ping: 1us\n"
               "memory:\n  connection: 750\n  retained: { message: 350, byte: 1 }\n"
               "  queued: { message: 330, byte: 1 }\n");
-    const auto path = Write("s.yaml", MINIMAL + "sweep: { mqtt.profile: [none, own.yaml] }\n");
+    const auto path = Write("s.yaml", MINIMAL + "sweep: { mqtt.profile: [mosquitto, own.yaml] }\n");
     const auto scenario = Scenario::Load(path);
     const auto point = scenario.AtPoint({{"mqtt.profile", "own.yaml"}});
     EXPECT_EQ(point.GetText("mqtt.profile"), (m_folder / "own.yaml").string());
