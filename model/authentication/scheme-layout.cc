@@ -29,6 +29,7 @@ SchemeLayout::Split(uint64_t bytes, uint64_t largestPart)
 {
     const uint64_t count = (bytes + largestPart - 1) / largestPart;
     std::vector<uint32_t> parts;
+    parts.reserve(count);
     for (uint64_t part = 0; part < count; ++part)
     {
         parts.push_back(static_cast<uint32_t>(bytes / count + (part < bytes % count ? 1 : 0)));

@@ -42,9 +42,7 @@ def throughput_of(result):
     return result.answer.figures[0].values[1]
 
 
-@pytest.mark.parametrize(
-    "profile", ["none", "mosquitto", str(SHIPPED)], ids=["none", "name", "file"]
-)
+@pytest.mark.parametrize("profile", ["mosquitto", str(SHIPPED)], ids=["name", "file"])
 def test_the_default_is_the_shipped_profile(profile):
     settings = {"mqtt.qos": 2, "network.transport": "tls"}
 
@@ -142,9 +140,8 @@ def test_a_profile_of_an_earlier_release_keeps_its_sums(qos, microseconds, tmp_p
     assert rate == pytest.approx(1e6 / microseconds, rel=0.001)
 
 
-@pytest.mark.parametrize("profile", ["mosquitto", "none"])
-def test_a_throughput_that_the_broker_limits_has_a_range_for_other_servers(profile):
-    text = il.run({**SATURATED, "mqtt.profile": profile}).answer.trust.text
+def test_a_throughput_that_the_broker_limits_has_a_range_for_other_servers():
+    text = il.run(SATURATED).answer.trust.text
 
     assert "calibrate" in text
     low, _, high = text.partition("limit is ")[2].split()[:3]
@@ -192,7 +189,7 @@ def test_an_unknown_broker_is_refused_in_one_line():
     with pytest.raises(ValueError) as refusal:
         il.Scenario.parse(TEXT % "mosqitto")
 
-    assert "mqtt.profile: expected a broker profile that can be read, or none" in str(refusal.value)
+    assert "mqtt.profile: expected a broker profile that can be read" in str(refusal.value)
     assert "\n" not in str(refusal.value)
 
 

@@ -480,13 +480,13 @@ def test_a_stored_sweep_resumes_with_its_finished_runs(stored, name, runs, quick
 
 
 @pytest.mark.parametrize("stored", ["700f59d2"], indirect=True)  # it stored defaults that depend on a swept key
-def test_a_stored_sweep_with_other_points_does_not_replace_its_own_runs(stored, capfd):
+def test_a_stored_sweep_that_had_fixed_defaults_keeps_its_own_runs(stored):
     folder = stored / "qos"
     finished = runs_in(folder)
 
-    assert cli.main(["run", str(folder / "scenario.yaml"), "--out", str(folder)]) == 2
+    plan = sweeps.make_plan(il.Scenario.load(folder / "scenario.yaml").core, folder, keep=True)
 
-    assert "has the results of another scenario" in capfd.readouterr().err
+    assert sweeps.begin(plan, replace=False) == []
     assert runs_in(folder) == finished
 
 

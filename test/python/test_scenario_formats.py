@@ -17,6 +17,7 @@ from iotledger._store import manifest, stored
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 LAST = "59126cc1"
 RELEASES = sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz"))
+TRAFFIC = "traffic: { duration: 1s, publishers: { count: 1 } }"
 MANY_DEFAULTS = """\
 crypto: { execution: modelled, profile: x86-server }
 network:
@@ -48,7 +49,7 @@ def broker_of(path):
 
 
 def default_broker():
-    return il.Scenario.parse("traffic: {}").get("mqtt.mosquitto")
+    return il.Scenario.parse(TRAFFIC).get("mqtt.mosquitto")
 
 
 def test_a_file_with_many_defaults_has_the_default_broker():
@@ -71,7 +72,7 @@ def test_a_file_next_to_other_results_or_folders_is_not_a_stored_one():
 
 
 def test_a_file_that_replaces_the_scenario_of_a_new_result_is_not_a_stored_one(quick):
-    il.sweep(il.Scenario.parse("traffic: { duration: 1s }"), out="result", jobs=1)
+    il.sweep(il.Scenario.parse(TRAFFIC), out="result", jobs=1)
     paths = [Path("result/scenario.yaml"), Path("result/0001/scenario.yaml")]
     formats = [yaml.safe_load(path.read_text())["format"] for path in paths]
 

@@ -40,6 +40,7 @@ std::vector<uint64_t>
 ListIds(const BftConsenters& bft)
 {
     std::vector<uint64_t> ids;
+    ids.reserve(bft.consenters.size());
     for (const auto& consenter : bft.consenters)
     {
         ids.push_back(consenter.id);

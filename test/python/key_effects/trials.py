@@ -40,7 +40,6 @@ VALUES = {
     "topic": ["other/{node}", "other/#"],
     "nodes": [["publisher2"], ["publisher*"], ["*"]],
     "profile": ["esp32", "x86-server", "lte-m", "nb-iot", "aws-iot-core"],
-    "mqtt.profile": ["none"],
     "fabric.costs": ["none"],
     "fabric.version": ["2.4", "3.1"],
     "crypto.operations": [{"sha-256": "3ms"}],

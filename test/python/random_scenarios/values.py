@@ -92,7 +92,7 @@ NAMED = {  # values of keys whose range the schema does not know
     "crypto.rsaBits": ("1024", "2048", "3072", "4096"),
     "crypto.topicRsaBits": ("1024", "2048", "3072", "4096"),
     "mqtt.mountPoint": ("plant/", "site"),
-    "mqtt.profile": ("none", "mosquitto"),
+    "mqtt.profile": ("mosquitto",),
     "mqtt.rateLimit.profile": ("none", "aws-iot-core"),
     "fabric.costs": ("none", "epyc-2-core"),
     "results.warmUp": ("0s", "300ms", "1s", "5s", "50s"),
