@@ -366,13 +366,13 @@ ReadFirstStep(const ScenarioValue& format)
             return FORMAT_1_STEP + number - 1;
         }
     }
-    const bool isNumber =
-        !format.text.empty() && format.text.find_first_not_of("0123456789") == std::string::npos;
+    const bool isNumber = !format.text.empty() && !format.text.starts_with('0') &&
+                          format.text.find_first_not_of("0123456789") == std::string::npos;
     RefuseValue(format,
                 "format",
                 Format("the format of a stored scenario, from 1 to {}", GetScenarioFormat()),
                 isNumber ? "a higher one needs a later release of iot-ledger"
-                         : "the format of the tables is results.format");
+                         : "a new file needs none; that of the tables is results.format");
 }
 
 } // namespace

@@ -38,8 +38,8 @@ std::optional<fs::path>
 FindFolder(const std::string& file)
 {
     std::error_code error;
-    const auto path = fs::path(file).filename() == SCENARIO_FILE ? fs::canonical(file, error) : "";
-    return path.empty() ? std::nullopt : std::optional(path.parent_path());
+    const auto path = fs::canonical(file, error);
+    return path.filename() == SCENARIO_FILE ? std::optional(path.parent_path()) : std::nullopt;
 }
 
 /// @return the first file below a folder whose path has these globs as its steps; empty if none.
@@ -171,7 +171,7 @@ ReadPointFile(const std::string& sweepFile, std::size_t point)
     const auto folder = FindFolder(sweepFile);
     auto name = std::to_string(point + 1);
     name.insert(0, DIGITS - std::min(name.size(), DIGITS), '0');
-    for (const auto& glob : {name + "-*", name})
+    for (const auto& glob : {name + "-*=*", name})
     {
         const char* const globs[]{glob.c_str(), SCENARIO_FILE};
         const auto path = folder ? FindFile(*folder, globs).string() : "";

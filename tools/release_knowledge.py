@@ -27,7 +27,7 @@ SUFFIXES = (".py", ".pyi", ".h", ".cc")
 LOADERS = {
     PACKAGE / "_store" / f"{name}.py"
     for name in ("advice_file", "cpp_results", "manifest", "profile_facts", "table_files")
-    + ("folders", "former_defaults", "relocation", "stored")  # these read scenarios
+    + ("folders", "former_defaults", "relocation")  # these read scenarios
 }
 MODULE = "iotledger._store.migrations"
 

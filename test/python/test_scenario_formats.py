@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 import iotledger as il
+from iotledger import cli
 from iotledger._base.points import expand, yaml_texts
 from iotledger._store import manifest, stored
 
@@ -92,6 +93,38 @@ def test_an_old_scenario_is_known_by_any_manifest_of_its_result(lost):
     paths = ["own.yaml", *Path("result").glob("**/scenario.yaml")]
 
     assert {broker_of(path) for path in paths} == {"2.0.11"}
+
+
+def test_a_link_and_a_copy_by_init_keep_the_settings_of_an_old_scenario():
+    unpack("10c2fa7")
+    Path("link.yaml").symlink_to("result/scenario.yaml")
+
+    assert cli.main(["init", "copy", "--from", "result/scenario.yaml"]) == 0
+
+    original = il.Scenario.load("result/scenario.yaml")
+    assert broker_of("link.yaml") == "2.0.11"
+    assert il.Scenario.load("copy.yaml").set("name", original.name).to_yaml() == original.to_yaml()
+
+
+def test_a_folder_of_the_user_is_no_point_of_a_stored_sweep():
+    unpack("10c2fa7")
+    for number in range(1, 5):
+        Path(f"result/000{number}-mine").mkdir()
+        Path(f"result/000{number}-mine/scenario.yaml").write_text(MANY_DEFAULTS)
+
+    warnings = il.Scenario.load("result/scenario.yaml").diagnostics
+
+    assert il.Code.STORED_SWEEP not in [warning.code for warning in warnings]
+
+
+def test_the_methods_name_no_release_that_cannot_read_the_scenario(quick):
+    unpack(LAST)
+    before = il.Result("qos").methods
+
+    after = il.sweep("qos.yaml", out="qos", keep=True).methods
+
+    assert "use iot-ledger 1.3.0 and run" in before
+    assert "use iot-ledger" not in after and "cannot read their scenario" in after
 
 
 def test_a_sweep_of_release_1_1_has_the_qos_of_each_point():

@@ -8,6 +8,7 @@ merged ones.
 import errno
 import hashlib
 import itertools
+import json
 import os
 import shutil
 import threading
@@ -94,6 +95,17 @@ def test_a_run_of_another_format_keeps_its_own_tables(tmp_path, no_report):
     before = contents(fake_results.write_run(tmp_path / RUN, **ROWS).folder)
     publish(tmp_path)
     assert contents(tmp_path / RUN) == before and not are_shared(tmp_path)
+
+
+def test_a_shared_run_of_another_format_stays_shared_if_its_tables_need_no_change(tmp_path):
+    il.sweep(SCENARIO, out=tmp_path)
+    for path in tmp_path.rglob(manifest.NAME):
+        facts = json.loads(path.read_text())
+        path.write_text(json.dumps({**facts, "format": 1, "versions": {"iot-ledger": "1.3.0"}}))
+
+    merge.rebuild(tmp_path)
+
+    assert are_shared(tmp_path)
 
 
 def test_a_file_system_without_links_has_two_files(tmp_path, monkeypatch, no_report):

@@ -75,9 +75,8 @@ class Objects(dict[str, Any]):
             if name in parts or re.search(rf"{re.escape(name)}(?![\w-])", scenario_yaml)
         )
 
-    def pickle(self) -> tuple[bytes, str, str]:
-        """The objects for another process, a digest that changes with them, and one that
-        also changes with the folder of the script.
+    def pickle(self) -> tuple[bytes, str]:
+        """The objects for another process, and a digest that changes with them.
 
         What is written in a script or a notebook travels whole, with the values of the globals that
         it uses. Of what a module has, only the name travels.
@@ -86,8 +85,15 @@ class Objects(dict[str, Any]):
         """
         import cloudpickle
 
+        digest = self.digest(getattr(sys.modules["__main__"], "__file__", None) or "")
+        return cloudpickle.dumps(dict(self)), digest
+
+    def digest(self, script: str) -> str:
+        """Return a digest of the objects that does not depend on the folder of a script's file."""
+        import cloudpickle
+
         class Steady(cloudpickle.CloudPickler):  # type: ignore[misc]
-            """Leaves out the random number by which cloudpickle tells classes apart."""
+            """Leaves out that folder, and the random number that cloudpickle gives each class."""
 
             def reducer_override(self, pickled: Any) -> Any:
                 if inspect.isclass(pickled) and (
@@ -101,27 +107,19 @@ class Objects(dict[str, Any]):
                     return list, ((pickled.__qualname__, pickled.__bases__),), members
                 return super().reducer_override(pickled)
 
-        script = getattr(sys.modules["__main__"], "__file__", None) or ""
-
-        class Movable(Steady):
-            """Leaves out the folder of the script, too."""
-
             def persistent_id(self, pickled: Any) -> str | None:
                 if not script or not isinstance(pickled, str):
                     return None
                 is_path = pickled == script or pickled.startswith(f"{script}:")
                 return os.path.basename(pickled) if is_path else None
 
-        steady, movable = io.BytesIO(), io.BytesIO()
+        steady = io.BytesIO()
         for name, value in self.items():
             try:
                 Steady(steady).dump((name, value))
-                Movable(movable).dump((name, value))
             except Exception as error:  # whatever its own way to be pickled raises
                 raise ValueError(
                     f"{name}: expected an object that can be pickled for the processes of a sweep, "
                     f"got one that cannot ({error})"
                 ) from None
-        digest = hashlib.sha256(movable.getvalue()).hexdigest()
-        located = hashlib.sha256(steady.getvalue()).hexdigest()
-        return cloudpickle.dumps(dict(self)), digest, located
+        return hashlib.sha256(steady.getvalue()).hexdigest()

@@ -260,7 +260,7 @@ def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
 def _is_merged(parts: Sequence[tuple[Point, TableFiles]], name: str) -> bool:
     """Whether these have just one table, which `publish` has replaced by what merging would give."""
     point, run = parts[0]
-    if len(parts) > 1 or point.number != 1 or point.values or run.is_migrated:
+    if len(parts) > 1 or point.number != 1 or point.values or not run.is_current(name):
         return False
     return run.list_columns(name)[:1] == [POINT]
 

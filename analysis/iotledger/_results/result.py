@@ -349,9 +349,8 @@ class Result:
         texts = columns.texts_of(point["values"] for point in self.manifest.get("points", ()))
         recorded = parquet.recorded_types(path) if name == records.TABLE else {}
         texts = tuple(records.texts_with(recorded, columns.texts_in(name, texts)))
-        if path.suffix == ".parquet" and not files.is_migrated:
-            rows = parquet.read(path, texts)
-        else:
+        rows = parquet.read(path, texts) if path.suffix == ".parquet" else None
+        if rows is None or not files.is_current(name, list(rows.columns)):
             with files.open(name) as file:
                 rows = columns.read(file, texts)
         for column, is_text in recorded.items():

@@ -64,7 +64,7 @@ class Plan:
             task.run,
             task.traces,
             changed or {},
-            (parcel.digest, parcel.located_digest),
+            (parcel.digest, *parcel.former_digests),
             parcel.folders,
             is_cut,
         )

@@ -184,8 +184,9 @@ def _pack(points: Sequence[Point], given: Mapping[str, Any], inputs: Inputs, out
     def pack(names: tuple[str, ...]) -> Parcel:
         own = script_objects.Objects({name: objects[name] for name in names})
         sources = {file: text for part in own.values() for file, text in own_code.sources_of(part).items()}
-        pickled, digest, located = own.pickle() if names else (b"", "", "")
-        return Parcel(path, names, pickled, digest, tuple(sources.items()), located)
+        pickled, digest = own.pickle() if names else (b"", "")
+        former = former_defaults.list_former_digests(out, own.digest) if names else ()
+        return Parcel(path, names, pickled, digest, tuple(sources.items()), former)
 
     return {point.number: replace_fields(pack(objects.named_in(point.yaml, [row[1] for row in point.own_parts])),
                                          roots=inputs.roots(out, point.yaml), parts=inputs.parts(point.yaml, UP))

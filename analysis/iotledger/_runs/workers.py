@@ -79,7 +79,7 @@ class Parcel:
     pickled: bytes = field(default=b"", repr=False)  # these objects
     digest: str = ""  # of them
     sources: tuple[tuple[str, str], ...] = field(default=(), repr=False)  # files in which they were written, and texts
-    located_digest: str = ""  # of the objects and the script's folder; a stored run may have it instead
+    former_digests: tuple[str, ...] = ()  # by which the stored runs may know the objects instead
     roots: Roots = ()
     parts: tuple[tuple[str, str], ...] = ()  # what the stored scenario calls each part, and the resolved one
 

@@ -82,11 +82,12 @@ class CppResult:
         return [run.folder for _, run in self.runs] == [self.folder]
 
     def read_scenario(self) -> dict[str, Any]:
-        """Return the fields `scenario` and `written` of a manifest, in today's format."""
+        """Return what a manifest in today's format says of the scenario, and of its origin."""
         _, first = self.runs[0]
         stored = {**first.to_manifest(), "scenario": yaml_value(self.scenario_yaml)}
         facts = manifest.migrate(stored, first.folder)
-        return {"scenario": facts["scenario"], "written": facts.get("written")}
+        names = ("scenario", "written", "versions", manifest.STORED_FORMAT)
+        return {name: facts[name] for name in names if name in facts}
 
     def link(self, top: Path) -> list[tuple[Point, Path]]:
         """Make a folder below `top` for each run, with a manifest and links to its files.

@@ -22,7 +22,7 @@ from .._base.traces import Traces
 from . import capacity_table, cpp_results, deletions, manifest, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
 from .mentions import json_text
-from .migrations.scenarios import parse_scenario as parse_scenario
+from .migrations.scenarios import parse_scenario as parse_scenario, with_texts
 from .stored import Difference, Pairs
 
 POINTS = cpp_results.POINTS
@@ -145,7 +145,7 @@ def _compare(folder: Path, facts: Mapping[str, Any], scenario_yaml: str, inputs:
     if list(scenario.get("sweep") or ()) == ["repetitions"] and "\nsweep:" not in scenario_yaml:
         del scenario["sweep"]  # without axes, further repetitions are added to those that are there
     there = relocation.resolve(json_text(scenario), folder, inputs.of(scenario_yaml), facts.get("origins", {}))
-    return stored.compare(json.loads(there), facts.get("written"), scenario_yaml)
+    return stored.compare(with_texts(facts, json.loads(there), scenario_yaml), facts.get("written"), scenario_yaml)
 
 
 def has_run(folder: Path, scenario_yaml: str, inputs: Inputs, run: int, traces: Traces, changed: Pairs,
@@ -190,7 +190,8 @@ def facts_of(folder: Path) -> dict[str, Any] | None:
         for path in folder.glob(f"{STAGES}/{POINTS}-x1/{POINTS}/run*/{manifest.NAME}"):
             with contextlib.suppress(manifest.ResultError):
                 runs.append(manifest.load(path.parent))
-    return {"scenario": read_scenario(folder), "written": runs[0].get("written"), "origins": origins} if runs else None
+    return {"scenario": read_scenario(folder), "written": runs[0].get("written"), "origins": origins,
+            "versions": runs[0].get("versions", {})} if runs else None
 
 
 def read_scenario(folder: Path) -> dict[str, Any]:

@@ -6,21 +6,21 @@
 from __future__ import annotations
 
 import contextlib
-import copy
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Collection
 
 from .._base.points import ASKING_LINES, expand, yaml_text, yaml_value
 from .._base.scenario_error import ScenarioError
 from . import folders, growth, relocation, stored
-from .inputs import STAGES, Inputs
-from .migrations import scenarios
-from .stored import Difference, Pairs
+from .inputs import Inputs
+from .migrations import resuming
+from .stored import Pairs
 
 if TYPE_CHECKING:
     from .. import _core
 
 SWEEP = "sweep"
+list_former_digests = resuming.list_former_digests  # of the objects of a script
 
 
 def apply(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs]:
@@ -30,9 +30,10 @@ def apply(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs
     then has finished runs.
     """
     if not (folder / "scenario.yaml").is_file():
-        return _apply_from_stages(folder, scenario)
+        return resuming.apply_from_stages(folder, scenario)
     inputs = Inputs(scenario.to_yaml())
-    found = _compare(folder, scenario, inputs)
+    found = folders.compare(folder, inputs.scenario_yaml, None, inputs)
+    found = resuming.with_former_broker(folder, scenario, found)
     if not found.defaults or inputs.would_replace_recording(folder):
         return scenario, {}
     path = folder / "scenario.yaml"
@@ -54,26 +55,6 @@ def apply(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs
     return scenario, {}
 
 
-def _compare(folder: Path, scenario: _core.Scenario, inputs: Inputs) -> Difference:
-    """Compare a folder with a scenario, whose mosquitto.conf may have been read otherwise then."""
-    found = folders.compare(folder, inputs.scenario_yaml, None, inputs)
-    if not found.said:
-        return found
-    written = (folders.facts_of(folder) or {}).get("written") or ()
-    said = {*written, *scenario.written, *(axis.key for axis in scenario.axes)}
-    today = stored.settings_in(inputs.scenario_yaml)
-    former, changed = copy.copy(scenario), Pairs()
-    for key, value in scenarios.list_implied_values(today, scenario.written).items():
-        if key not in said:
-            former.set(key, yaml_text(value))
-            changed[key] = (value, today.get(key))
-    if not changed:
-        return found
-    other = folders.compare(folder, former.to_yaml(), None, Inputs(former.to_yaml()))
-    is_closer = len(other.said) < len(found.said)
-    return Difference(other.said, {**changed, **other.defaults}) if is_closer else found
-
-
 def _with_changes(there: Any, here: Any, keys: Collection[str], name: str = "") -> Any:
     """Return a stored tree with today's sweep, and with today's values of some dotted keys."""
     if name == SWEEP or name in keys:
@@ -92,19 +73,3 @@ def _shares_runs(folder: Path, scenario: _core.Scenario) -> bool:
     """Return whether a point of a scenario has finished runs in a folder."""
     resolved = {point.folder: point.yaml for point in expand(scenario)}
     return bool(growth.match_runs(folder, resolved, Inputs(scenario.to_yaml(), resolved.values())))
-
-
-def _apply_from_stages(folder: Path, scenario: _core.Scenario) -> tuple[_core.Scenario, Pairs]:
-    """Return what `apply` does, for a study that has only the runs of its stages."""
-    if not (folder / STAGES).is_dir():
-        return scenario, {}
-    first = expand(scenario)[0]
-    runs = sorted((folder / STAGES / f"{first.folder}-x1" / first.folder).glob("run*"))
-    point_yaml = scenario.at_point(dict(first.values)).to_yaml()
-    found = folders.compare_runs(runs, point_yaml, Inputs(scenario.to_yaml()))
-    if not found or found.said or not found.defaults:
-        return scenario, {}
-    older = copy.copy(scenario)
-    for key, (there, _) in found.defaults.items():
-        older.set(key, yaml_text(there))
-    return older, found.defaults

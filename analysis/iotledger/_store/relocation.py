@@ -15,7 +15,7 @@ import yaml
 from . import inputs, manifest, mentions
 from .inputs import RECORDING, RECORDING_KEY, Input
 from .mentions import Kind, Mention, Place
-from .migrations import absolute_paths
+from .migrations import input_paths
 
 Files = Mapping[Place, Input]  # of today's scenario
 
@@ -38,10 +38,7 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
         file = today.get(mention.place)
         name = PurePath(stored).name
         if not (is_copy or os.path.isabs(path)):
-            # A file whose contents a point embeds may be stored by the name that was written.
-            if file and mention.kind is Kind.CONTENTS and name == file.source.name:
-                return file.resolved
-            return None
+            return file.resolved if file and input_paths.is_as_written(mention, file) else None
         if file and name in (PurePath(file.stored).name, PurePath(file.resolved).name):
             digest = inputs.digest_of(mention.kind, folder / path)
             if is_copy:
@@ -86,8 +83,8 @@ def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[
 def load(core: Any, path: str, overrides: Sequence[Any] = ()) -> Any:
     """Reads a scenario file, and applies each `_core.Override` before the validation.
 
-    The scenario of a result gets the files that the result keeps. It gets the original modules while
-    their copies are the same, because these modules may open data files next to them.
+    The scenario of a result gets the files that the result keeps. It gets the original modules
+    while their copies are the same, because these modules may open data files next to them.
 
     @param core the module `iotledger._core`
     """
@@ -124,7 +121,7 @@ def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | No
                 return original
         return None
     if path.is_absolute():
-        return absolute_paths.find_kept(mention, folder, runs)
+        return input_paths.find_kept(mention, folder, runs)
     return _original_code(mention, folder, runs) if mention.kind is Kind.CODE else None
 
 

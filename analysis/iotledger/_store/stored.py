@@ -16,7 +16,6 @@ from functools import lru_cache
 from typing import Any, Collection, Iterator, Mapping
 
 from .._base.points import ASKING, yaml_text, yaml_value
-from .migrations import scenarios
 
 FORMAT = "results.format"  # of the merged tables: it changes no run
 Pairs = dict[str, tuple[Any, Any]]  # what a key is there and here
@@ -40,7 +39,6 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
     new = settings_in(here)
     if _differing(flat(there), new) == []:
         return Difference()
-    there = scenarios.with_texts(there, yaml_value(here))
     old = read_today(yaml_text(there))
     if old is None:  # it cannot be read any more: what it has in common with today's must do
         common = {key: value for key, value in flat(there) if key in new}

@@ -64,10 +64,19 @@ class TableFiles:
 
         return table_reader.TableReader(self._files, chain.upgrade(facts, self.folder))
 
-    @property
-    def is_migrated(self) -> bool:
-        """Whether the files have another format than today's."""
-        return self._migration is not None
+    def is_current(self, name: str, header: list[str] | None = None) -> bool:
+        """Return whether a table's file needs no migration, whatever its format.
+
+        Args:
+            name: Of the table.
+            header: The columns of its file, if the caller has read them.
+        """
+        if not self._migration:
+            return True
+        if header is not None:
+            self._headers[name] = header
+        columns = self.list_columns(name)
+        return columns == self._read_header(name) and not self._is_altered(name, columns)
 
     def __contains__(self, name: str) -> bool:
         return name in (self._migration.tables if self._migration else self._files)

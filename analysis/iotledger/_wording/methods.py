@@ -62,6 +62,11 @@ def _describe_repetition(repetition: Repetition) -> str:
     opening = f"To repeat the study, use {program} and run"
     if others:
         opening = "No single version of iot-ledger repeats all these runs. To make new ones, run"
+    elif repetition.has_later_scenario:
+        opening = (
+            "The version that made these runs cannot read their scenario, which a later one has "
+            "stored again. To make new runs, run"
+        )
     if not repetition.commands:
         return f"{opening} the script or program that made it, whose code the result lacks."
     return f"{opening}:\n\n" + "\n".join(f"    {command}" for command in repetition.commands)

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
+from .._base import sections
 from .._store import cpp_results, manifest, mentions, relocation
 from .._store.folders import UNFINISHED
 from .._subjects.tables import Tables
@@ -29,6 +30,7 @@ class Repetition:
 
     versions: list[str]  # of iot-ledger, in the order of the runs; empty for a run that has none
     commands: list[str]  # for a shell; none if only the user's own program can make the runs
+    has_later_scenario: bool = False  # whether its file has a higher format than the runs
 
     @classmethod
     def from_result(cls, folder: Path, tables: Tables, facts: Mapping[str, Any]) -> Repetition:
@@ -43,7 +45,10 @@ class Repetition:
         options = ["--cores", str(cores)] if cores else []
         if "messages.csv" in facts["files"]:
             options.append("--messages")
-        return cls(versions, list(map(shlex.join, _list_commands(folder, tables, facts, options))))
+        commands = list(map(shlex.join, _list_commands(folder, tables, facts, options)))
+        path = folder / SCENARIO
+        keys = sections.read(path.read_text(encoding="utf-8")) if path.is_file() else {}
+        return cls(versions, commands, keys.get("format", 0) > max(run["format"] for run in runs))
 
 
 def _names_objects(scenario: Mapping[str, Any]) -> bool:

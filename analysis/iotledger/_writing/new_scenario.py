@@ -16,9 +16,9 @@ from typing import Callable, Iterator
 import yaml
 
 from .._base import places
-from .._base.points import yaml_text
+from .._base.points import yaml_text, yaml_value
 from .._base.text_encoding import decode
-from .._store import mentions
+from .._store import folders, mentions
 from .._store.mentions import MARK, Kind, Mention, json_text
 from . import keys
 
@@ -46,7 +46,7 @@ def create(target: Path, source: Path | None = None) -> list[Path]:
             for needed in _needed(source)
         }
     elif source != FIRST:
-        text = _with_paths_from(target.parent, source, text)
+        text = _with_paths_from(target.parent, source, _migrated(text, source))
     text = re.sub(f"(?m)^{re.escape(SCHEMA_LINE)}.*\n", "", _named(text, target.stem, source))
     if target in files:
         raise ValueError(
@@ -85,6 +85,17 @@ def _write_all(files: dict[Path, bytes]) -> None:
 
 def _read(source: Path) -> str:
     return decode(source.read_bytes()).replace("\r\n", "\n").replace("\r", "\n")
+
+
+def _migrated(text: str, source: Path) -> str:
+    """The text of a file that keeps its meaning outside the result that may have stored it."""
+    if source.resolve().name != "scenario.yaml":
+        return text
+    _parsed(text, source)
+    stored, migrated = yaml_value(text), dict(folders.parse_scenario(text, source))
+    if {**stored, "format": None} == {**migrated, "format": None}:
+        return text
+    return yaml.safe_dump(migrated, default_flow_style=None, sort_keys=False, allow_unicode=True)
 
 
 def _parsed(text: str, source: Path) -> yaml.MappingNode:

@@ -11,7 +11,7 @@ import json
 import re
 from functools import lru_cache
 from pathlib import Path
-from typing import Any, Collection, Mapping, Sequence
+from typing import Any, Mapping, Sequence
 
 from ..._base import sections
 from ..._base.formats import RESULT_FORMAT
@@ -26,12 +26,22 @@ def upgrade(facts: Mapping[str, Any], folder: Path) -> dict[str, Any]:
     """Return a manifest whose `scenario` has today's format, and which has `written`."""
     if not facts["scenario"]:
         return dict(facts)
-    versions = facts.get("versions", {})
-    version = OF_CPP if versions.get("program") == "C++" else versions.get("iot-ledger", "")
     # Only a sweep needs its place, for the files of its points. The runs of a point share a call.
     path = str(folder / "scenario.yaml") if "sweep" in facts["scenario"] else "stored"
-    edits, chosen = _find_edits(json_text(facts["scenario"]), path, version)
+    edits, chosen = _find_edits(json_text(facts["scenario"]), path, _read_version(facts))
     return {"written": chosen, **facts, "scenario": _apply(facts["scenario"], edits)}
+
+
+def _read_version(facts: Mapping[str, Any]) -> str:
+    versions = facts.get("versions", {})
+    return OF_CPP if versions.get("program") == "C++" else str(versions.get("iot-ledger", ""))
+
+
+def is_up_to_1_1(facts: Mapping[str, Any]) -> bool:
+    """Return whether the runs of a manifest are of release 1.1.0 or an earlier one."""
+    if facts.get("versions", {}).get("program") == "C++":
+        return "storedFormat" in facts
+    return _read_version(facts) in ("", "1.0.0", "1.1.0")
 
 
 def parse_scenario(text: str, path: Path) -> Mapping[str, Any]:
@@ -75,14 +85,24 @@ def _apply(scenario: Mapping[str, Any], edits: Sequence[Edit]) -> dict[str, Any]
     return edited
 
 
-def with_texts(there: Any, here: Any) -> Any:
-    """Return a stored value with today's texts where its release stored numbers: 007 for 7."""
+def with_texts(facts: Mapping[str, Any], there: Any, scenario_yaml: str) -> Any:
+    """Return a manifest's scenario with today's texts where its release stored numbers: 007 for 7.
+
+    Args:
+        facts: The manifest.
+        there: Its scenario.
+        scenario_yaml: Today's scenario, resolved.
+    """
+    return _with_texts(there, yaml_value(scenario_yaml)) if is_up_to_1_1(facts) else there
+
+
+def _with_texts(there: Any, here: Any) -> Any:
     if isinstance(there, dict) and isinstance(here, dict):
         names = {str(_as_number(name)): name for name in here if name not in there}
         renamed = {names.get(key, key): value for key, value in there.items()}
-        return {key: with_texts(value, here.get(key)) for key, value in renamed.items()}
+        return {key: _with_texts(value, here.get(key)) for key, value in renamed.items()}
     if isinstance(there, list) and isinstance(here, list) and len(there) == len(here):
-        return list(map(with_texts, there, here))
+        return list(map(_with_texts, there, here))
     return here if type(there) in (int, float) and _as_number(here) == there else there
 
 
@@ -92,18 +112,3 @@ def _as_number(value: Any) -> Any:
         if isinstance(value, str) and re.fullmatch(r"\.?[0-9][\w.+-]*", value):
             return yaml_value(value)
     return value
-
-
-def list_implied_values(settings: Mapping[str, Any], written: Collection[str]) -> dict[str, Any]:
-    """Return the values with which a scenario's mosquitto.conf is read as up to 1.1.0.
-
-    Those releases read it as their default broker does, and applied set_tcp_nodelay to the clients.
-
-    Args:
-        settings: Those of today's scenario, by dotted key.
-        written: The keys that today's scenario sets.
-    """
-    if "mqtt.config" not in written:
-        return {}
-    no_delay = {"mqtt.noDelay": True} if settings.get("mqtt.brokerNoDelay") else {}
-    return {"mqtt.mosquitto": "2.0.11", **no_delay}

@@ -1,25 +1,32 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Finds the files that a scenario of 1.0.0-2 or earlier names by absolute paths.
-
-These releases kept no copy but that of the code and of a served recording.
-"""
+"""Finds the files that a stored scenario names by other paths than those of its copies."""
 
 from __future__ import annotations
 
 import os
 import warnings
-from pathlib import Path
+from pathlib import Path, PurePath
 from typing import Sequence
 
 from .. import inputs, manifest, modules
-from ..inputs import RECORDING, RECORDING_KEY
+from ..inputs import RECORDING, RECORDING_KEY, Input
 from ..mentions import Kind, Mention
+
+
+def is_as_written(mention: Mention, file: Input) -> bool:
+    """Return whether a value names today's file as the user wrote it.
+
+    Up to 1.1.0, a sweep stored a swept file of collections or indexes in this way.
+    """
+    return mention.kind is Kind.CONTENTS and PurePath(mention.value).name == file.source.name
 
 
 def find_kept(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:
     """Return the value that names a result's copy of a file, or None if the path is to stay.
+
+    Up to 1.0.0-1, paths were absolute, and only the code and a served recording had copies.
 
     Args:
         mention: Of an absolute path.
