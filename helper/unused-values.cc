@@ -115,7 +115,7 @@ class UnusedValues::PointCheck
         {
             const auto& text = fields.Find(path)->text;
             const bool isDefault =
-                written->IsScalar() && (text == key.GetDefault() || written->isFormerDefault);
+                written->IsScalar() && (IsDefault(key, text) || written->isFormerDefault);
             if (!isDefault || IsUsersOwn(*written) || FindAxis(name))
             {
                 CheckValue(key, *written, name, place);
@@ -156,6 +156,16 @@ class UnusedValues::PointCheck
             warning.value = value.text;
         }
         m_values.m_unused.try_emplace(id, warning);
+    }
+
+    /// @return whether a text is a default. Two keys of hosts have none that is the same for all.
+    bool IsDefault(const ScenarioKey& key, const std::string& text) const
+    {
+        if (key.GetName() == "hosts.*.profile")
+        {
+            return text == m_point.GetText("crypto.profile");
+        }
+        return text == key.GetDefault() || key.GetName() == "hosts.*.scheduling";
     }
 
     /// @return whether a value is neither from another program's file, nor from a stored scenario.

@@ -178,7 +178,7 @@ WorkloadRun::GetAwaited() const
     {
         unfinished += worker->GetStatistics().GetUnfinished();
     }
-    return Format("round {} of {} to end with {} under way",
+    return Format("round {} of {} to end with {} pending",
                   m_rounds.size(),
                   m_spec.rounds.size(),
                   Counted(unfinished, "transactions"));

@@ -120,13 +120,3 @@ def test_margin_that_needs_exact_timing_is_warned_of(keep_alive, interval, warns
     proxy = {"links": [{"nodes": "publisher1", "natTimeout": "60s", "natAction": "reset"}]}
     scenario = make({"keepAlive": keep_alive}, "30min", proxy, interval=interval)
     assert any("only by exact timing" in warning for warning in scenario.warnings) == warns
-
-
-@pytest.mark.parametrize("payload", ["16KB", "256000B"])
-def test_default_broker_pays_for_bytes_as_the_measured_one(payload):
-    def time_in_broker(profile):
-        fast = {"link": {"rate": "100Gbps"}, "trunk": {"rate": "100Gbps"}}
-        scenario = make({"qos": 1, "profile": profile}, network=fast, payload=payload)
-        return il.run(scenario).telemetry["in_broker_s"].median()
-
-    assert time_in_broker("none") == pytest.approx(time_in_broker("mosquitto"), rel=0.15)

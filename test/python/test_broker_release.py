@@ -323,6 +323,7 @@ def test_a_sweep_resumes_although_its_file_now_sets_other_keys(
     for path in Path("out").rglob("manifest.json"):  # as if they had been defaults
         manifest = json.loads(path.read_text())
         manifest["written"] = [key for key in manifest["written"] if key not in former]
+        manifest["versions"]["iot-ledger"] = "1.1.0"
         path.write_text(json.dumps(manifest))
 
     with pytest.warns(UserWarning, match="continues with its original defaults"):

@@ -76,11 +76,11 @@ def test_an_earlier_sweep_over_versions_continues_as_it_began(tmp_path):
     manifest = interrupt(tmp_path)
     facts = json.loads(manifest.read_text())
     facts["written"].remove("fabric.costs")
+    facts["versions"]["iot-ledger"] = "1.0.0"
     manifest.write_text(json.dumps(facts))
     stored = tmp_path / "scenario.yaml"
-    stored.write_text(
-        stored.read_text().replace("  gossip:\n", "  gossip:\n    blockGossipEnabled: true\n")
-    )
+    _, text = stored.read_text().split("\n", 1)  # without the format
+    stored.write_text(text.replace("  gossip:\n", "  gossip:\n    blockGossipEnabled: true\n"))
     assert "blockGossipEnabled" in stored.read_text()
 
     with pytest.warns(UserWarning, match="original defaults"):

@@ -121,7 +121,7 @@ def _gaps(rows: pd.DataFrame) -> pd.DataFrame:
     )
     # A client that the broker never admits, as with a wrong password, has not lost its connection
     # by an outage.
-    is_locked_out = (rows["cause_code"] == Cause.CONNECT_REFUSED) & gaps["restored"].isna()
+    is_locked_out = (rows.get("cause_code") == Cause.CONNECT_REFUSED) & gaps["restored"].isna()
     return gaps[(rows["event"] == LOST) & ~is_locked_out]
 
 
