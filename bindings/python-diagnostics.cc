@@ -217,6 +217,7 @@ BindPartialScenario(py::module_& module)
             py::arg("key"))
         .def_property_readonly("own_parts", [](const PartialScenario& partial) {
             std::vector<OwnPartUse> uses;
+            uses.reserve(partial.ownParts.size());
             for (const auto& [name, use] : partial.ownParts)
             {
                 uses.push_back(use);

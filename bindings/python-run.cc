@@ -20,6 +20,7 @@
 #include <atomic>
 #include <cmath>
 #include <mutex>
+#include <tuple>
 #include <utility>
 
 namespace ns3
@@ -83,7 +84,7 @@ Ns3Lock::Ns3Lock()
     std::unique_ptr<std::mutex, void (*)(std::mutex*)> held(&g_ns3,
                                                             [](std::mutex*) { UnlockNs3(); });
     PyEval_RestoreThread(state);
-    static_cast<void>(held.release());
+    std::ignore = held.release();
 }
 
 Ns3Lock::~Ns3Lock()

@@ -392,9 +392,9 @@ MigrateScenario(ScenarioValue& scenario, std::optional<std::string> version)
         first = ReadFirstStep(*format);
         scenario.Erase("format");
     }
-    else if (version || (version = FindStoringVersion(scenario.location.file)))
+    else if (const auto found = version ? version : FindStoringVersion(scenario.location.file))
     {
-        first = FindFirstStep(*version);
+        first = FindFirstStep(*found);
     }
     Migration migration(scenario);
     for (const auto step : std::span(STEPS).subspan(first))

@@ -7,7 +7,7 @@
 # tools/not-linted.txt names are left alone.
 # shellcheck shell=bash disable=SC2154
 
-lint_packages=(clang-format clang-tidy-22 shellcheck git black isort flake8 mypy
+lint_packages=(clang-format clang-tidy-22 libclang-rt-22-dev shellcheck git black isort flake8 mypy
     python3-{nbclient,typeshed}) # the types of notebooks and of setuptools
 
 list_linted() { # list_linted PATTERN...

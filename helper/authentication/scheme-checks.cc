@@ -96,7 +96,7 @@ FindUnknownOperations(const ScenarioPoint& point,
 void
 CheckTlsTimes(ScenarioPoint& point, const NodeIndex& index, const std::string& party, bool isServer)
 {
-    const auto group = ParseTlsGroup(point.GetText("network.tls.group")).value_or(TlsGroup{});
+    const auto group = ParseTlsGroup(point.GetText("network.tls.group")).value_or(TlsGroup::X25519);
     const auto* kem = GetTlsGroupParts(group).kem;
     const auto* dsa = FindParameterSet(ML_DSAS, point.GetText("network.tls.certificate"));
     const bool isMutual = point.GetFlag("network.tls.mutual");

@@ -150,7 +150,8 @@ class ChaincodePart : public SimulationPart
         }
         const auto path = logs / "functions.json";
         const auto lossy = nlohmann::json::error_handler_t::replace;
-        if (!(std::ofstream(path) << DescribeFunctions().dump(2, ' ', false, lossy) << std::endl))
+        if (!(std::ofstream(path) << DescribeFunctions().dump(2, ' ', false, lossy) << '\n'
+                                  << std::flush))
         {
             throw WriteError("cannot write " + path.string());
         }

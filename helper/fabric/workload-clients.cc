@@ -222,32 +222,33 @@ CheckCallers(const ScenarioPoint& point)
     const auto& ledger = point.Get<LedgerSettings>();
     const auto msps = ListClientMsps(point);
     const auto callers = ListCallers(ledger);
-    const auto check =
-        [&](const std::string& name, const ScenarioLocation& location, const std::string& key) {
-            const auto* caller = FindCaller(ledger, name);
-            if (!name.empty() && !caller)
+    const auto check = [&](const std::string& name,
+                           const ScenarioLocation& location,
+                           const std::string& key) {
+        const auto* caller = FindCaller(ledger, name);
+        if (!name.empty() && !caller)
+        {
+            std::vector<std::string> known;
+            known.reserve(ledger.organizations.size());
+            for (const auto& organization : ledger.organizations)
             {
-                std::vector<std::string> known;
-                for (const auto& organization : ledger.organizations)
-                {
-                    known.push_back(organization.name);
-                }
-                throw ScenarioError(location,
-                                    key,
-                                    "one of fabric.organizations: " + ListNames(known),
-                                    name);
+                known.push_back(organization.name);
             }
-            if (caller && callers.count(caller) > 0 &&
-                !std::ranges::contains(msps, caller->GetMspId()))
-            {
-                throw ScenarioError(location,
-                                    key,
-                                    "an organization that has clients",
-                                    name,
-                                    "raise workload.clients, or list " + caller->GetNodeName(1) +
-                                        " in workload.gateways");
-            }
-        };
+            throw ScenarioError(location,
+                                key,
+                                "one of fabric.organizations: " + ListNames(known),
+                                name);
+        }
+        if (caller && callers.count(caller) > 0 && !std::ranges::contains(msps, caller->GetMspId()))
+        {
+            throw ScenarioError(location,
+                                key,
+                                "an organization that has clients",
+                                name,
+                                "raise workload.clients, or list " + caller->GetNodeName(1) +
+                                    " in workload.gateways");
+        }
+    };
     for (std::size_t i = 0; i < ledger.workload.rounds.size(); ++i)
     {
         const auto& locations = ledger.locations[i];

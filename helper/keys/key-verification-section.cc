@@ -444,6 +444,7 @@ std::vector<std::string>
 TopicSettings::GetNames() const
 {
     std::vector<std::string> names;
+    names.reserve(listed.size() + count);
     for (const auto& topic : listed)
     {
         names.push_back(topic.name);

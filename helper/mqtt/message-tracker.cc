@@ -800,7 +800,7 @@ MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker,
     if (!m_freeCopies)
     {
         constexpr std::size_t AT_ONCE = 256;
-        Copy* block = m_copies.emplace_back(std::make_unique<Copy[]>(AT_ONCE)).get();
+        const auto& block = m_copies.emplace_back(std::make_unique<Copy[]>(AT_ONCE));
         for (std::size_t i = AT_ONCE; i > 0; --i)
         {
             block[i - 1].older = std::exchange(m_freeCopies, &block[i - 1]);

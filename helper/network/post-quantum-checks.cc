@@ -97,7 +97,7 @@ CheckPostQuantumTls(ScenarioPoint& point)
     const std::string group = "network.tls.group";
     const std::string certificate = "network.tls.certificate"; // only with a broker
     const auto* kem =
-        GetTlsGroupParts(ParseTlsGroup(point.GetText(group)).value_or(TlsGroup{})).kem;
+        GetTlsGroupParts(ParseTlsGroup(point.GetText(group)).value_or(TlsGroup::X25519)).kem;
     const auto* dsa = FindParameterSet(ML_DSAS, point.FindText(certificate));
     if (point.GetText("network.transport") != "tls" || (!kem && !dsa))
     {

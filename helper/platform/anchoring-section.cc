@@ -55,6 +55,7 @@ ReadAnchoringGroup(const ScenarioPoint& point, const ScenarioFields& entry)
     const auto& ledger = point.Get<LedgerSettings>();
     const auto organization = entry.FindText("organization");
     std::vector<std::string> known;
+    known.reserve(ledger.organizations.size());
     for (const auto& own : ledger.organizations)
     {
         known.push_back(own.name);

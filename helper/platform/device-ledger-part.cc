@@ -263,9 +263,10 @@ class DeviceLedgerPart : public SimulationPart
     Ptr<ServiceApplication> FindApplication(const PlatformClients::ServiceDemand& demand)
     {
         auto& application = m_applications[{demand.node, demand.service}];
-        if (!application && (application = m_platform->StartApplication(demand)))
+        if (!application)
         {
-            m_stream += application->AssignStreams(m_stream);
+            application = m_platform->StartApplication(demand);
+            m_stream += application ? application->AssignStreams(m_stream) : 0;
         }
         if (!application)
         {

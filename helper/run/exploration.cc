@@ -60,6 +60,7 @@ FindVictims(const ScenarioPoint& point, const std::string& type, const std::stri
         }
         catch (const ScenarioError&) // it selects none; the caller names the right key
         {
+            continue;
         }
     }
     return victims;

@@ -494,6 +494,7 @@ KeyEditor::GetPlaces()
         }
         catch (const ScenarioError&) // likewise
         {
+            continue;
         }
     }
     m_expanded.Erase("sweep");

@@ -115,6 +115,7 @@ RelayReplay::Next()
 {
     using Kind = RelayEntry::Kind;
     ByteReader head{SharedBytes(ReadBytes(m_file, ENTRY_HEAD))};
+    // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): it is checked below
     const auto kind = static_cast<Kind>(head.U8());
     const auto time = static_cast<int64_t>(head.U64());
     const uint64_t connection = head.U64();

@@ -228,6 +228,7 @@ FindStatefulRounds(const WorkloadSettings& settings,
         }
     }
     std::vector<bool> areStateful;
+    areStateful.reserve(onlyRepeatsQueries.size());
     for (std::size_t place = 0; place < onlyRepeatsQueries.size(); ++place)
     {
         areStateful.push_back(place < readingRounds && !onlyRepeatsQueries[place]);

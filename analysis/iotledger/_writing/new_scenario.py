@@ -95,7 +95,10 @@ def _migrated(text: str, source: Path) -> str:
     stored, migrated = yaml_value(text), dict(folders.parse_scenario(text, source))
     if {**stored, "format": None} == {**migrated, "format": None}:
         return text
-    return yaml.safe_dump(migrated, default_flow_style=None, sort_keys=False, allow_unicode=True)
+    dumped: str = yaml.safe_dump(
+        migrated, default_flow_style=None, sort_keys=False, allow_unicode=True
+    )
+    return dumped
 
 
 def _parsed(text: str, source: Path) -> yaml.MappingNode:

@@ -34,9 +34,11 @@ def with_former_broker(folder: Path, scenario: _core.Scenario, found: Difference
         return found
     said = {*(facts.get("written") or ()), *scenario.written, *(axis.key for axis in scenario.axes)}
     today = settings_in(scenario.to_yaml())
-    no_delay = {"mqtt.noDelay": True} if today.get("mqtt.brokerNoDelay") else {}
+    values: dict[str, object] = {"mqtt.mosquitto": "2.0.11"}
+    if today.get("mqtt.brokerNoDelay"):
+        values["mqtt.noDelay"] = True
     former, changed = copy.copy(scenario), Pairs()
-    for key, value in {"mqtt.mosquitto": "2.0.11", **no_delay}.items():
+    for key, value in values.items():
         if key not in said:
             former.set(key, yaml_text(value))
             changed[key] = (value, today.get(key))

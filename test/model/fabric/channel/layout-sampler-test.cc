@@ -53,7 +53,7 @@ class LayoutSamplerTest : public ::testing::Test
                 }};
     }
 
-    std::mt19937 m_random{1}; // NOLINT(cert-msc32-c,cert-msc51-cpp)
+    std::mt19937 m_random{1}; // NOLINT(bugprone-random-generator-seed)
     int m_draws{0};
 };
 

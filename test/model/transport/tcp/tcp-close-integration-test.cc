@@ -132,8 +132,8 @@ class TcpCloseTest : public SmallNetwork
     }
 
     std::vector<Ends> m_connections;
-    bool m_pauses{false}; //!< an end that does not close reads nothing for up to 20 s
-    std::mt19937 m_random{1};
+    bool m_pauses{false};     //!< an end that does not close reads nothing for up to 20 s
+    std::mt19937 m_random{1}; // NOLINT(bugprone-random-generator-seed)
 };
 
 /// By packets or by whole messages, and with this share of the packets lost.
