@@ -264,6 +264,8 @@ def test_the_commands_that_read_a_result_execute_nothing(removed):
         facts = json.loads(file.read_text())
         files = facts["files"]
         facts["files"] = {name: files[name] for name in files if (file.parent / name).exists()}
+        if removed == "**/nodes.csv":  # as in the releases whose nodes follow from the scenario
+            facts |= {"format": 1, "versions": {"iot-ledger": "1.0.0"}}
         file.write_text(json.dumps(facts))
 
     for line in ("report r", "compare r/0001/run1 single", "init a --from r/scenario.yaml"):

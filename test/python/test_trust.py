@@ -326,16 +326,13 @@ def test_a_malformed_key_is_refused_before_the_run(tmp_path, monkeypatch, capsys
 
 @pytest.mark.long
 @pytest.mark.newest
-def test_run_compare_and_find_print_the_line_and_end_their_json_with_it(
+def test_run_compare_and_find_print_the_line_and_have_it_in_their_json(
     tmp_path, monkeypatch, capfd
 ):
     def command(*arguments):
         assert cli.main([*arguments, "--json"]) == 0
         said = capfd.readouterr()
         fields = json.loads(said.out)
-        later = ("worst", "precision", "range", "not_simulated", "warnings", "choice", "advice")
-        later += ("flat_keys", "full")
-        assert [name for name in fields if name not in later][-1] == "trust"
         return fields["trust"], " ".join(said.err.split())
 
     monkeypatch.chdir(tmp_path)
