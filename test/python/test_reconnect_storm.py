@@ -218,29 +218,29 @@ def test_every_remedy_runs_and_persistent_sessions_lose_no_reading(tmp_path):
     assert int(table["readings lost"]["none"]) == pytest.approx(20 * 31 / 10, abs=5)
 
 
-EVENTS = """point,run,time_s,node,event,detail
-1,1,5,a,connection-lost,broker: reset
-1,1,6,a,connection-restored,broker
-1,1,10,broker,crash,
-1,1,10,broker,link-down,
-1,1,10.1,a,connection-lost,broker: reset
-1,1,11,c,connection-lost,broker1: reset
-1,1,20,broker,restart,
-1,1,30,broker,link-down-ended,
-1,1,31,a,connection-restored,broker
-1,1,200,b,connection-lost,broker: reset
-1,1,203,b,connection-restored,broker
-1,1,300,a,connection-lost,broker: reset
-1,1,900,broker,backlog-overflow,"1500 dropped, 3 of them SYNs"
-2,1,10,broker,link-down,
-2,1,15,a,connection-lost,broker: timed out
-2,1,15,b,connection-lost,broker: timed out
-2,1,16,broker,connection-lost,a: silent beyond the keep-alive
-2,1,20,broker,link-down-ended,
-2,1,24,a,connection-restored,broker
-2,1,500,c,connection-lost,broker: timed out
-3,1,10,broker,crash,
-3,1,10.1,a,connection-lost,broker: reset
+EVENTS = """point,run,time_s,node,event,peer,count,cause
+1,1,5,a,connection-lost,broker,,reset
+1,1,6,a,connection-restored,broker,,
+1,1,10,broker,crash,,,
+1,1,10,broker,link-down,,,
+1,1,10.1,a,connection-lost,broker,,reset
+1,1,11,c,connection-lost,broker1,,reset
+1,1,20,broker,restart,,,
+1,1,30,broker,link-down-ended,,,
+1,1,31,a,connection-restored,broker,,
+1,1,200,b,connection-lost,broker,,reset
+1,1,203,b,connection-restored,broker,,
+1,1,300,a,connection-lost,broker,,reset
+1,1,900,broker,backlog-overflow,,1500,
+2,1,10,broker,link-down,,,
+2,1,15,a,connection-lost,broker,,timed out
+2,1,15,b,connection-lost,broker,,timed out
+2,1,16,broker,connection-lost,a,,silent beyond the keep-alive
+2,1,20,broker,link-down-ended,,,
+2,1,24,a,connection-restored,broker,,
+2,1,500,c,connection-lost,broker,,timed out
+3,1,10,broker,crash,,,
+3,1,10.1,a,connection-lost,broker,,reset
 """
 
 
