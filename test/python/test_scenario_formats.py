@@ -171,5 +171,6 @@ def test_a_copy_of_each_scenario_of_the_last_release_means_what_it_did():
 
         assert expand(copy.core) and copy.name == numbered.name
         then = dict(stored.flat(yaml_texts(path.read_text())))
-        now = dict(stored.flat(yaml_texts(numbered.to_yaml())))
+        text = numbered.to_yaml().replace(f"{path.parent.absolute()}/", "")  # of its plug-ins
+        now = dict(stored.flat(yaml_texts(text)))
         assert {key: now.get(key) for key in then} == then, path
