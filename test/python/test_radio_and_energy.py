@@ -293,9 +293,11 @@ def test_readings_are_counted_without_reading_their_table_again(monkeypatch, mos
     )
     monkeypatch.setattr(tables, "MOST_ROWS", most_rows)
     monkeypatch.setattr(tables, "CHUNK", 7)
-    opened, read = [], tables.Tables._open
+    opened, read = [], tables.TableFiles.open
     monkeypatch.setattr(
-        tables.Tables, "_open", lambda self, name: opened.append(name) or read(self, name)
+        tables.TableFiles,
+        "open",
+        lambda self, name, *columns: opened.append(name) or read(self, name, *columns),
     )
 
     found = summary.summarise(tables.Tables(result.folder)).set_index("quantity")["mean"]

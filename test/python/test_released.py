@@ -263,8 +263,10 @@ def test_a_question_and_a_requirement_keep_the_runs_of_an_earlier_release(stored
 
 @pytest.mark.long
 def test_resolved_scenarios_run(stored):
-    for path in sorted((stored / "scenarios").glob("*.yaml")):
-        scenario = il.Scenario.load(path)
+    folder = stored / "scenarios"
+    shutil.copy(stored / "result" / "manifest.json", folder)  # each in turn is the scenario of a result
+    for path in sorted(folder.glob("*.yaml")):
+        scenario = il.Scenario.load(shutil.copy(path, folder / "scenario.yaml"))
         assert il.Scenario.parse(scenario.to_yaml()).to_yaml() == scenario.to_yaml()
 
 

@@ -88,9 +88,10 @@ def test_parameters_of_plug_ins_keep_their_digits():
 def test_a_result_that_has_such_names_as_numbers_is_resumed(quick):
     write_fleet(["007", "true"])
     il.sweep("fleet.yaml", out="r")
+    of_release = {"digest": "of an earlier release", "versions": {"iot-ledger": "1.0.0"}}
     for file in Path("r").rglob("manifest.json"):
         older = file.read_text().replace('"007"', "7").replace('"true"', "true")
-        file.write_text(json.dumps({**json.loads(older), "digest": "of an earlier release"}))
+        file.write_text(json.dumps(json.loads(older) | of_release))
     kept = Path("r/0001/run1/manifest.json")
 
     il.sweep("fleet.yaml", repetitions=2, out="r", keep=True)

@@ -119,11 +119,13 @@ def test_a_folder_of_the_user_is_no_point_of_a_stored_sweep():
 
 def test_the_methods_name_no_release_that_cannot_read_the_scenario(quick):
     unpack(LAST)
-    before = il.Result("qos").methods
+    scenario, stored_text = il.Scenario.load("qos.yaml"), Path("qos/scenario.yaml").read_text()
 
-    after = il.sweep("qos.yaml", out="qos", keep=True).methods
+    before = il.sweep(scenario, out="qos", keep=True).methods
+    is_unchanged = Path("qos/scenario.yaml").read_text() == stored_text
+    after = il.sweep(scenario.set("question", "Why?"), out="qos", keep=True).methods
 
-    assert "use iot-ledger 1.3.0 and run" in before
+    assert is_unchanged and "use iot-ledger 1.3.0 and run" in before
     assert "use iot-ledger" not in after and "cannot read their scenario" in after
 
 

@@ -280,13 +280,18 @@ def begin(plan: Plan, replace: bool, changed: folders.Pairs | None = None) -> li
     has_traces = (plan.out / trace_files.FOLDER).is_dir()
     earlier = folders.identify_runs(plan.out.glob(f"{folders.POINTS}/run*")) if has_traces else set()
     cpp_results.forget(plan.out)
-    if not merge.has_text(plan.out / "scenario.yaml", plan.scenario_yaml):
+    path = plan.out / "scenario.yaml"
+    # A file that says the same in other words stays until a run is added, and so do the advice and the findings.
+    is_same = merge.has_text(path, plan.scenario_yaml) or (plan.keep and folders.stores(plan.out, plan.scenario_yaml))
+    if not is_same:
         _withdraw_merged(plan.out)
     plan.inputs.remove_older(plan.out)
-    merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
+    if not is_same:
+        merge.write_text(path, plan.scenario_yaml)
     waiting = lay_out(plan, changed, replace)
     if waiting:
         _withdraw_merged(plan.out)
+        merge.write_text(path, plan.scenario_yaml)
     if has_traces:
         kept = folders.identify_runs(Path(task.folder) for task in set(plan.tasks).difference(waiting))
         trace_files.remove(plan.out, kept, keep_unmarked=bool(earlier) and earlier <= kept)

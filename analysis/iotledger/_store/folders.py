@@ -17,7 +17,7 @@ from typing import Any, Collection, Iterable, Mapping, Sequence
 
 import yaml
 
-from .._base.points import yaml_text
+from .._base.points import yaml_text, yaml_value
 from .._base.traces import Traces
 from . import capacity_table, cpp_results, deletions, manifest, relocation, stored
 from .inputs import RECORDING, STAGES, Inputs
@@ -202,6 +202,16 @@ def read_scenario(folder: Path) -> dict[str, Any]:
         return json.loads(json.dumps(dict(scenario))) if isinstance(scenario, Mapping) else {}
     except (OSError, ValueError, yaml.YAMLError):
         return {}
+
+
+def stores(folder: Path, scenario_yaml: str) -> bool:
+    """Whether the scenario.yaml in a sweep's folder says today what a text does, which names its files in the same way."""
+    path = folder / "scenario.yaml"
+    sweeps = [list((scenario.get("sweep") or {}).items()) for scenario in (read_scenario(folder), yaml_value(scenario_yaml))]
+    with contextlib.suppress(OSError, ValueError):
+        there = stored.read_today(path.read_text(encoding="utf-8"), str(path))
+        return there is not None and sweeps[0] == sweeps[1] and there == stored.read_today(scenario_yaml, str(path))
+    return False
 
 
 def _text(value: Any) -> str:
