@@ -9,9 +9,9 @@ default_suites=(unit integration python)
 slow_suites=(long newest sanitize fuzz libcxx mosquitto serve contrib docs)
 
 # Each run of .ci/run takes one group, which should need at most 20 minutes on two cores. long-N is a share of `long`.
-long_shares=4
+long_shares=5
 groups=([1]="long-1" [2]="sanitize fuzz" [3]="long-2" [4]="newest libcxx" [5]="long-3" [6]="contrib" [7]="long-4"
-    [8]="serve docs mosquitto")
+    [8]="serve docs mosquitto" [9]="long-5")
 
 # Prints the lines of its input that belong to a part: all for `long`, and a share for long-N. A line's checksum decides,
 # so a new test file moves no other one.

@@ -127,7 +127,7 @@ def test_each_long_test_is_in_one_group():
     assert ask_shell("list_long_patterns | pick_share long") == patterns
 
 
-@pytest.mark.parametrize("arguments", [[], ["0"], ["9"], ["one"], ["1", "2"]], ids=str)
+@pytest.mark.parametrize("arguments", [[], ["0"], ["10"], ["one"], ["1", "2"]], ids=str)
 def test_a_wrong_group_is_refused_in_one_line(arguments):
     command = [ROOT / "iot-ledger", "test", "group", *arguments]
     done = subprocess.run(command, capture_output=True, text=True)

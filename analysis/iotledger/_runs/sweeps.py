@@ -241,6 +241,8 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
 def publish(plan: Plan, answer: Callable[..., None] | None) -> Tables:
     """Writes the merged files of a locked folder whose runs are all there. @return the merged tables"""
     try:
+        if plan.keep and any(is_done(task, contents=False) for task in plan.tasks):  # `precision` has added runs
+            merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
         tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
         merge.withdraw_unfinished(plan.out)
         return tables
