@@ -142,7 +142,7 @@ faults: [{ type: crash, node: orderer1, at: 1s }]
     }
     EXPECT_EQ(
         ListDetails(run, "given-up"),
-        std::vector<std::string>{"waited for round 1 of 2 to end with 3 transactions under way "
+        std::vector<std::string>{"waited for round 1 of 2 to end with 3 transactions pending "
                                  "until timeLimit of 60s was over"});
     EXPECT_EQ(run.GetRows("caliper.csv").at(0).at("Fail"), "3");
 }
