@@ -15,6 +15,7 @@
 #include "ns3/built-in-functions.h"
 #include "ns3/calibration-file.h"
 #include "ns3/cause-code.h"
+#include "ns3/memory-shortage.h"
 #include "ns3/needed-components.h"
 #include "ns3/nghttp2-version.h"
 #include "ns3/run-activity.h"
@@ -434,6 +435,29 @@ BindRunErrors(py::module_& module)
             exception.attr("diagnostic") = error.GetDiagnostic();
             exception.attr("log") = decode(error.GetLog());
             PyErr_SetObject(type.ptr(), exception.ptr());
+        }
+    });
+    // pybind11 would blame the machine with a MemoryError, or the input with a ValueError.
+    py::register_local_exception_translator([](std::exception_ptr thrown) {
+        constexpr const char* FAULT =
+            "internal error: the simulator asked for an impossible amount of memory. This is a "
+            "fault of iot-ledger, and another machine does not help; please report it with the "
+            "scenario";
+        try
+        {
+            std::rethrow_exception(std::move(thrown));
+        }
+        catch (const std::bad_alloc&)
+        {
+            if (IsMemoryShort())
+            {
+                throw;
+            }
+            PyErr_SetString(PyExc_RuntimeError, FAULT);
+        }
+        catch (const std::length_error&)
+        {
+            PyErr_SetString(PyExc_RuntimeError, FAULT);
         }
     });
 }

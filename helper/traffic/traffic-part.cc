@@ -145,7 +145,8 @@ void
 TrafficPart::Start(std::function<void()> ended)
 {
     m_ended = std::move(ended);
-    if ((m_exchange && m_absent.empty()) || m_network.scenario.Find("traffic.startTime"))
+    // Nobody connects beforehand if all nodes here are sleeping publishers.
+    if (m_absent.empty() || m_network.scenario.Find("traffic.startTime"))
     {
         EndConnecting();
     }
