@@ -51,7 +51,8 @@ GetMember(const std::string& name)
 {
     // pybind11 3 has no py::type::of<T>() for an enumeration.
     const py::type codes = py::type::of(py::cast(DiagnosticCode{}));
-    const py::object member = codes.attr(GetMemberName(name).c_str());
+    // A stored result may have a warning that is no longer given.
+    const py::object member = py::getattr(codes, GetMemberName(name).c_str(), codes.attr("OTHER"));
     return *member.cast<const DiagnosticCode*>();
 }
 

@@ -95,6 +95,27 @@ EraseDefaults(ScenarioValue& map, const std::string& prefix)
     }
 }
 
+/// Renames a type in each field `type` at any depth, also in a swept one.
+void
+RenameTypeWithin(ScenarioValue& value,
+                 const std::string& former,
+                 const std::string& today,
+                 bool isType)
+{
+    if (isType && value.text == former)
+    {
+        value.text = today;
+    }
+    for (auto& item : value.items)
+    {
+        RenameTypeWithin(item, former, today, isType);
+    }
+    for (auto& entry : value.entries)
+    {
+        RenameTypeWithin(entry.value, former, today, ("." + entry.key).ends_with(".type"));
+    }
+}
+
 /// The edits of which a step consists. Keys are dotted and have no brackets; * is any name.
 class Migration
 {
@@ -133,6 +154,12 @@ class Migration
                 value.text = today;
             }
         });
+    }
+
+    /// Does what Replace does for the `type` of structures that can be nested.
+    void ReplaceType(const std::string& former, const std::string& today)
+    {
+        RenameTypeWithin(m_scenario, former, today, false);
     }
 
     /// Erases keys that had no effect while @p key had @p value, but would have one today.
@@ -305,6 +332,8 @@ void
 MigrateFromFormat1(Migration& migration)
 {
     migration.Replace("mqtt.profile", "none", "mosquitto");
+    migration.AddKey("mqtt.brokerChoice", "round-robin");
+    migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");
 }
 
 /// Each further step raises the format.

@@ -98,8 +98,8 @@ DescribeDevices()
             "it reconnects.").AsTimer(),
         Own("devices.*.broker", Form::TEXT, "",
             "The broker that the devices connect to: broker, or a bridged broker such as "
-            "broker1. Default: they are assigned round-robin to the bridged brokers, if "
-            "mqtt.bridgedBrokers adds any."),
+            "broker1. Default: a broker of their own site (mqtt.brokerChoice), or else the "
+            "bridged brokers round-robin, if mqtt.bridgedBrokers adds any."),
         Own("devices.*.keys", Form::FLAG, "true",
             "Whether the devices take part in key verification, if the scenario has a "
             "keyVerification section. Devices that take part have key pairs, answer other devices' "

@@ -322,17 +322,7 @@ AssignLedgerNodes(const ScenarioPoint& point, NodePlan& plan)
     }
 }
 
-/// @return whether a controller, or one that it consists of, is of a type.
-bool
-UsesController(const RateControlSpec& control, const std::string& type)
-{
-    const auto& parts = control.controllers;
-    return control.type == type || std::any_of(parts.begin(), parts.end(), [&](const auto& part) {
-               return UsesController(part, type);
-           });
-}
-
-/// Warns of ledgers and rounds that a real Fabric or Caliper runs in another way.
+/// Warns of a ledger that a real Fabric runs in another way.
 void
 ReviewLedger(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
 {
@@ -352,17 +342,6 @@ ReviewLedger(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
                 "the gossip of committing peers with anchor peers. Real ones contact their "
                 "organization's anchor peers, which several organizations need, so they use more "
                 "CPU time unless a firewall stops them; remove endorsingPeers to include it"));
-        }
-    }
-    for (const auto& round : ledger.workload.rounds)
-    {
-        if (UsesController(round.rateControl, "fixed-feedback-rate"))
-        {
-            warnings.push_back(OmissionList::MakeWarning(
-                point.GetLocation("workload.rounds"),
-                "workload.rounds",
-                "the code of Caliper 0.5's fixed-feedback-rate, which exceeds tps while few "
-                "transactions are unfinished. The simulated controller follows its documentation"));
         }
     }
 }

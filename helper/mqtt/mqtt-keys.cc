@@ -99,9 +99,15 @@ DescribeMqtt()
             .AsProfile(BROKER_PROFILES),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
             "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
-            "broker, which is named broker. Clients whose group has no key broker are assigned "
-            "round-robin to the additional brokers.").FromZero()
+            "broker, which is named broker.").FromZero()
             .UpTo(1000).AsSetting("number of bridged brokers").RelievedBy(Relief::DOUBLING),
+        Own("mqtt.brokerChoice", Form::CHOICE, "site",
+            "The broker of a client whose group has no key broker. With site, the clients of a "
+            "site are assigned round-robin to its bridged brokers, or else to the main broker if "
+            "that is there. All other clients, and all with round-robin, are assigned round-robin "
+            "to all bridged brokers.").WithChoices({"site", "round-robin"})
+            .OnlyWith({{"mqtt.bridgedBrokers", "0", true}, {"network.topology.type", "sites"}})
+            .AsLimit(),
         Structure("mqtt.configuredBrokers", Shape::NAMES, brokers,
             "The brokers to which the limits, persistence, users and access control list in this "
             "section apply. Other brokers have mosquitto's default limits, and admit every client. "

@@ -13,7 +13,6 @@
 #include "ns3/text-format.h"
 
 #include <algorithm>
-#include <map>
 
 namespace ns3
 {
@@ -42,41 +41,6 @@ struct MqttReview
               const std::string& hint) const
     {
         warnings.push_back(Diagnostic::Because(code, point.GetLocation(key), key, reason, hint));
-    }
-
-    void CheckSites() const
-    {
-        std::map<std::string, std::string> brokers; // one of each site
-        for (const auto& group : network.GetGroups())
-        {
-            if (group.set->role == "broker" && !group.site.empty())
-            {
-                brokers.emplace(group.site, group.GetFirstName());
-            }
-        }
-        for (const auto& group : network.GetGroups())
-        {
-            const auto local = brokers.find(group.site);
-            if (!IsClient(group) || group.set->chosenBroker || local == brokers.end())
-            {
-                continue;
-            }
-            const auto assigned = NameBroker(*group.broker);
-            const auto& site = network.Get(assigned).site;
-            if (site == group.site)
-            {
-                continue;
-            }
-            const auto key = group.set->key.substr(0, group.set->key.find('['));
-            const bool canChoose = key.starts_with("traffic.") || key.starts_with("devices.");
-            auto reason = Format("{} at the site {}", group.GetFirstName(), group.site);
-            reason += " connects to " + assigned;
-            reason += " at the site " + site + ", although its own site has a broker";
-            Warn(DiagnosticCode::REMOTE_BROKER,
-                 key,
-                 reason,
-                 canChoose ? "give its group the key 'broker: " + local->second + "'" : "");
-        }
     }
 
     void CheckRefusals() const
@@ -195,16 +159,13 @@ void
 ReviewMqtt(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
 {
     const BrokerSettings settings(point);
-    const bool hasSites = point.GetCount("mqtt.bridgedBrokers") > 0 &&
-                          point.GetText("network.topology.type") == "sites";
     const bool mayRefuse = !point.GetEntries("mqtt.users").empty() || settings.RefusesKeepAlive();
-    if (!hasSites && !mayRefuse && !settings.rateLimit.limits && LinkNats(point).FindKey().empty())
+    if (!mayRefuse && !settings.rateLimit.limits && LinkNats(point).FindKey().empty())
     {
         return;
     }
     const NetworkDescription network(point);
     const MqttReview review{point, settings, network, warnings};
-    review.CheckSites();
     review.CheckRefusals();
     for (const auto& group : network.GetGroups())
     {

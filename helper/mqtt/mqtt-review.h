@@ -20,9 +20,9 @@ class ScenarioPoint;
 
 /**
  * @ingroup iot-ledger
- * Warns of what depends on which client connects to which broker: a broker at another site, one
- * that refuses all its clients or disconnects the idle ones, and a keep-alive that only just beats
- * an idle timeout. See Section::Review.
+ * Warns of what depends on which client connects to which broker: a broker that refuses all its
+ * clients or disconnects the idle ones, and a keep-alive that only just beats an idle timeout.
+ * See Section::Review.
  */
 void ReviewMqtt(const ScenarioPoint& point, std::vector<Diagnostic>& warnings);
 

@@ -187,6 +187,11 @@ NodeDescription::GetNames() const
 NetworkDescription::NetworkDescription(const ScenarioPoint& point, Extent extent)
     : m_plan(point.Get<NodePlan>())
 {
+    if (point.FindText("mqtt.brokerChoice") == "site" &&
+        point.GetText("network.topology.type") == "sites")
+    {
+        m_plan.PreferLocalBrokers(NodeIndex(point.Get<NetworkSettings>().sites));
+    }
     const auto& sections = point.GetParts().GetAll();
     for (const auto* section : sections)
     {

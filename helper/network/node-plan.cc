@@ -180,6 +180,31 @@ NodePlan::Edit(const std::string& role)
     return sets;
 }
 
+uint64_t
+NodePlan::CountBridgedBrokers() const
+{
+    const auto& brokers = FindRole("broker"); // the first one, then those that are bridged to it
+    return brokers.size() < 2 ? 0 : m_sets[brokers[1]].names.count;
+}
+
+void
+NodePlan::PreferLocalBrokers(NodeIndex sites)
+{
+    m_sites = std::move(sites);
+    const uint64_t bridged = CountBridgedBrokers();
+    for (uint32_t number = 1; number <= bridged; ++number)
+    {
+        if (const auto site = m_sites.FindFirst(NameBroker(number)))
+        {
+            m_localBrokers[*site].numbers.push_back(number);
+        }
+    }
+    if (const auto site = m_sites.FindFirst(NameBroker(0)); site && bridged > 0)
+    {
+        m_localBrokers.try_emplace(*site, LocalBrokers{{0}});
+    }
+}
+
 void
 NodePlan::AssignBrokers(NodeSet& nodes)
 {
@@ -188,12 +213,31 @@ NodePlan::AssignBrokers(NodeSet& nodes)
         nodes.findBroker = [broker = nodes.chosenBroker](uint64_t /* index */) { return broker; };
         return;
     }
-    const auto& brokers = FindRole("broker"); // the first one, then those that are bridged to it
-    const uint64_t bridged = brokers.size() < 2 ? 0 : m_sets[brokers[1]].names.count;
-    nodes.findBroker = [bridged, before = m_mqttClients](uint64_t index) {
-        return static_cast<uint32_t>(bridged == 0 ? 0 : 1 + (before + index) % bridged);
+    const uint64_t bridged = CountBridgedBrokers();
+    const auto findInTurn = [bridged](uint64_t turn) {
+        return static_cast<uint32_t>(bridged == 0 ? 0 : 1 + turn % bridged);
     };
-    m_mqttClients += nodes.names.count;
+    if (m_localBrokers.empty()) // then no node needs a look at its name
+    {
+        nodes.findBroker = [findInTurn, before = m_mqttClients](uint64_t index) {
+            return findInTurn(before + index);
+        };
+        m_mqttClients += nodes.names.count;
+        return;
+    }
+    std::vector<uint32_t> brokers;
+    for (uint64_t index = 0; index < nodes.names.count; ++index)
+    {
+        const auto site = m_sites.FindFirst(nodes.names.Get(index));
+        if (!site || !m_localBrokers.contains(*site))
+        {
+            brokers.push_back(findInTurn(m_mqttClients++));
+            continue;
+        }
+        auto& local = m_localBrokers.at(*site);
+        brokers.push_back(local.numbers[local.clients++ % local.numbers.size()]);
+    }
+    nodes.findBroker = [brokers = std::move(brokers)](uint64_t index) { return brokers[index]; };
 }
 
 void

@@ -134,6 +134,10 @@ class NodePlan
 
     std::vector<NodeSet*> Edit(const std::string& role); //!< @return the sets of a role
 
+    /// Has AssignBrokers keep a client at its site, if a broker is there.
+    /// @param sites the first selection that matches a node is its site
+    void PreferLocalBrokers(NodeIndex sites);
+
     /// Gives them their chosen broker, or else makes them the next clients of the brokers.
     void AssignBrokers(NodeSet& nodes);
     void AssignBrokers(const std::string& role); //!< does so for all sets of a role
@@ -170,13 +174,24 @@ class NodePlan
         uint64_t clients{0}; //!< that they have so far
     };
 
+    /// The brokers that share the clients of a site: its bridged ones, or else the main broker.
+    struct LocalBrokers
+    {
+        std::vector<uint32_t> numbers;
+        uint64_t clients{0}; //!< that they have so far
+    };
+
+    uint64_t CountBridgedBrokers() const;
+
     std::vector<NodeSet> m_sets;
     std::map<std::string, std::vector<std::size_t>> m_roles; //!< places in m_sets
 
     /// Places in m_sets, by stem, suffix and first number.
     std::map<std::tuple<std::string, std::string, uint64_t>, std::size_t> m_places;
 
-    uint64_t m_mqttClients{0}; //!< so far
+    uint64_t m_mqttClients{0}; //!< so far, without those of m_localBrokers
+    NodeIndex m_sites;
+    std::map<std::size_t, LocalBrokers> m_localBrokers; //!< by site
     std::vector<std::string> m_organizations;
     std::map<std::string, Peers> m_peers; //!< by organization
     std::vector<Cell> m_cells;

@@ -52,8 +52,8 @@ DescribeTraffic()
         Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos").AsLimit(),
         Own("traffic.subscribers[].broker", Form::TEXT, "",
             "The broker that the subscribers connect to: broker, or a bridged broker such as "
-            "broker1. Default: they are assigned round-robin to the bridged brokers, if "
-            "mqtt.bridgedBrokers adds any."),
+            "broker1. Default: a broker of their own site (mqtt.brokerChoice), or else the "
+            "bridged brokers round-robin, if mqtt.bridgedBrokers adds any."),
         Own("traffic.subscribers[].anchorEvery", Form::COUNT, "",
             "With the value n, each subscriber of the group is also a Fabric client, and anchors "
             "every nth reading (message) of each publisher: it submits a transaction that records "
@@ -89,8 +89,8 @@ DescribeTraffic()
         Attribute("traffic.publishers[].qos", "TelemetryPublisher", "Qos"),
         Own("traffic.publishers[].broker", Form::TEXT, "",
             "The broker that the publishers connect to: broker, or a bridged broker such as "
-            "broker1. Default: they are assigned round-robin to the bridged brokers, if "
-            "mqtt.bridgedBrokers adds any."),
+            "broker1. Default: a broker of their own site (mqtt.brokerChoice), or else the "
+            "bridged brokers round-robin, if mqtt.bridgedBrokers adds any."),
         Attribute("traffic.publishers[].sleep", "TelemetryPublisher", "Sleep"),
         Attribute("traffic.publishers[].batch", "TelemetryPublisher", "Batch")
             .OnlyWith({{"sleep", "true"}}).AsSetting("readings per wake-up")

@@ -191,15 +191,52 @@ FixedFeedbackRateController::FixedFeedbackRateController(const RateControlSpec& 
 RateDecision
 FixedFeedbackRateController::Decide(Time now)
 {
-    constexpr double MOST_LOADS = 10;
-    const int64_t unfinished = m_statistics->GetUnfinished();
-    if (unfinished < m_load / 2)
+    constexpr double LONGEST_SKIPPED = 5; // [ms]
+    constexpr uint32_t MOST_FRUITLESS = 30;
+    if (m_statistics->GetSubmitted() < m_load || m_statistics->GetFinished() == 0 || !IsLoaded())
     {
-        const double elapsed = (now - m_statistics->GetStart()).GetSeconds() * 1000;
-        return RateDecision::Sleep(m_gap * m_statistics->GetSubmitted() - elapsed);
+        return RateDecision::Now();
     }
-    const double loads = std::min(std::floor(unfinished / m_load), MOST_LOADS);
-    return loads < 1 ? RateDecision::Now() : RateDecision::Sleep(loads * m_backOffTime);
+    if (const double lead = GetLead(now) + m_backedOff; lead > LONGEST_SKIPPED)
+    {
+        return RateDecision::Sleep(lead);
+    }
+    const double backOff = m_statistics->GetSuccessful().count == 0
+                               ? std::min(++m_fruitless, MOST_FRUITLESS) * m_backOffTime
+                               : GetBackOff();
+    m_backedOff += backOff;
+    return backOff > 0 ? RateDecision::Sleep(backOff) : RateDecision::Now();
+}
+
+double
+FixedFeedbackRateController::GetLead(Time now) const
+{
+    const double elapsed = (now - m_statistics->GetStart()).GetSeconds() * 1000;
+    return m_gap * m_statistics->GetSubmitted() - elapsed;
+}
+
+double
+FixedFeedbackRateController::GetBackOff() const
+{
+    constexpr double MOST_LOADS = 10;
+    return std::min(std::floor(m_statistics->GetUnfinished() / m_load), MOST_LOADS) * m_backOffTime;
+}
+
+bool
+FixedFeedbackRateController::IsLoaded() const
+{
+    return m_statistics->GetUnfinished() >= m_load / 2;
+}
+
+RateDecision
+DocumentedFeedbackRateController::Decide(Time now)
+{
+    if (!IsLoaded())
+    {
+        return RateDecision::Sleep(GetLead(now));
+    }
+    const double backOff = GetBackOff();
+    return backOff > 0 ? RateDecision::Sleep(backOff) : RateDecision::Now();
 }
 
 MaximumRateController::MaximumRateController(const RateControlSpec& spec,

@@ -99,14 +99,13 @@ class FixedLoadController : public RateController
  * @ingroup iot-ledger
  * @brief `fixed-feedback-rate`: a rate that backs off when too much is unfinished.
  *
- * With L = transactionLoad / workers: while fewer than L / 2 transactions are unfinished, it sends
- * as fixed-rate does. Otherwise it backs off: it sleeps for i sleepTime with the largest i <= 10
- * for which unfinished >= i L, and not at all for i = 0.
+ * With L = transactionLoad / workers, it sends at once until L transactions are submitted and one
+ * has finished, and whenever fewer than L / 2 are unfinished. Otherwise it sleeps if it is more
+ * than 5 ms ahead of fixed-rate, on a clock that stands still during back-offs. If it is not, it
+ * backs off for i sleepTime. While nothing has succeeded, i counts the back-offs, up to 30; then it
+ * is the largest i <= 10 for which unfinished >= i L.
  *
- * Source: Hyperledger Caliper 0.5, fixedFeedbackRate.js; the pace below L / 2 as its documentation
- * has it (rate controllers, fixed feedback rate). Left out: Caliper's code paces only from L / 2
- * on, sends at once while nothing has finished, backs off up to 30 sleepTime while nothing has
- * succeeded, and subtracts its back-off from the pace.
+ * Source: Hyperledger Caliper 0.5 and 0.6, fixedFeedbackRate.js.
  */
 class FixedFeedbackRateController : public RateController
 {
@@ -115,11 +114,40 @@ class FixedFeedbackRateController : public RateController
 
     RateDecision Decide(Time now) override;
 
+  protected:
+    /// @return [ms] by how much the next transaction would be ahead of fixed-rate.
+    double GetLead(Time now) const;
+
+    /// @return [ms] the back-off for the unfinished transactions; 0: none.
+    double GetBackOff() const;
+
+    bool IsLoaded() const; //!< @return whether at least L / 2 transactions are unfinished
+
   private:
     std::shared_ptr<TransactionStatistics> m_statistics;
-    double m_gap;         //!< [ms]
-    double m_backOffTime; //!< [ms]
-    double m_load;        //!< unfinished transactions
+    double m_gap;             //!< [ms]
+    double m_backOffTime;     //!< [ms]
+    double m_load;            //!< unfinished transactions
+    double m_backedOff{0};    //!< [ms] so far
+    uint32_t m_fruitless{0}; //!< back-offs while nothing has succeeded
+};
+
+/**
+ * @ingroup iot-ledger
+ * @brief `documented-feedback-rate`: `fixed-feedback-rate` as Caliper's manual describes it, which
+ * differs from Caliper's code.
+ *
+ * While fewer than L / 2 transactions are unfinished, it sends as fixed-rate does. Otherwise it
+ * sleeps for i sleepTime with the largest i <= 10 for which unfinished >= i L.
+ *
+ * Source: Hyperledger Caliper 0.5, documentation (rate controllers, fixed feedback rate).
+ */
+class DocumentedFeedbackRateController : public FixedFeedbackRateController
+{
+  public:
+    using FixedFeedbackRateController::FixedFeedbackRateController;
+
+    RateDecision Decide(Time now) override;
 };
 
 /**

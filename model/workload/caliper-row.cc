@@ -27,7 +27,7 @@ CaliperRow::Describe()
             "Target send rate of all workers together, or its mean if the round's rate controller "
             "varies it. Caliper's own report does not have this column. Empty for the controller "
             "replay-rate, for plug-ins, and for controllers that react to responses (fixed-load, "
-            "maximum-rate, closed-loop)."),
+            "fixed-feedback-rate, maximum-rate, closed-loop)."),
         Column("Send Rate (TPS)", &Row::sendRate, "1/s",
             "Number of transactions (Succ + Fail), divided by the time from the creation of the "
             "first transaction to the creation of the last."),

@@ -23,13 +23,13 @@ using Kind = RateOption::Kind;
 
 // Defaults: Caliper 0.5, packages/caliper-core/lib/worker/rate-control, one file for each; not
 // those of its documentation. The options of closed-loop and poisson have none.
+const std::vector<RateOption> FEEDBACK_OPTIONS = {{"tps", Kind::INTEGER, 10},
+                                                  {"transactionLoad", Kind::NUMBER, 10},
+                                                  {"sleepTime", Kind::NUMBER, 100}};
 const std::vector<RateControllerType> TYPES = {
     {"fixed-rate", {{"tps", Kind::NUMBER, 10}}},
     {"fixed-load", {{"transactionLoad", Kind::INTEGER, 10}, {"startTps", Kind::INTEGER, 5}}},
-    {"fixed-feedback-rate",
-     {{"tps", Kind::INTEGER, 10},
-      {"transactionLoad", Kind::NUMBER, 10},
-      {"sleepTime", Kind::NUMBER, 100}}},
+    {"fixed-feedback-rate", FEEDBACK_OPTIONS},
     {"linear-rate", {{"startingTps", Kind::NUMBER, 0}, {"finishingTps", Kind::NUMBER, 0}}},
     {"maximum-rate",
      {{"tps", Kind::NUMBER, 5},
@@ -51,6 +51,7 @@ const std::vector<RateControllerType> TYPES = {
       {"defaultSleepTime", Kind::NUMBER, 100}}},
     {"closed-loop", {{"slots", Kind::INTEGER, 0}}},
     {"poisson", {{"tps", Kind::NUMBER, 0}}},
+    {"documented-feedback-rate", FEEDBACK_OPTIONS},
 };
 
 /// @return the mean rate of linear-rate [1/s], whose gap changes linearly from 1/start to 1/finish:
@@ -138,7 +139,7 @@ RateControlSpec::GetText(const std::string& option) const
 std::optional<double>
 RateControlSpec::GetAskedRate(bool isTimed) const
 {
-    if (type == "fixed-rate" || type == "fixed-feedback-rate" || type == "poisson")
+    if (type == "fixed-rate" || type == "documented-feedback-rate" || type == "poisson")
     {
         return GetNumber("tps");
     }

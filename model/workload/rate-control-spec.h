@@ -54,7 +54,7 @@ struct RateControllerType
 
     const RateOption* FindOption(const std::string& option) const; //!< @return null: not read
 
-    /// @return all there are: Caliper's, then closed-loop and poisson.
+    /// @return all there are: Caliper's, then our additions.
     static const std::vector<RateControllerType>& GetAll();
     static const RateControllerType* Find(const std::string& type); //!< @return null: unknown
 };

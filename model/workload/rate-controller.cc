@@ -93,6 +93,7 @@ RateController::Create(const RateControlSpec& spec, const RateContext& context, 
         {"replay-rate", Make<ReplayRateController>},
         {"closed-loop", Make<ClosedLoopController>},
         {"poisson", Make<PoissonRateController>},
+        {"documented-feedback-rate", Make<DocumentedFeedbackRateController>},
     };
     if (spec.makeOwn)
     {

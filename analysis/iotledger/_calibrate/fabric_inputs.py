@@ -24,7 +24,13 @@ from .fabric_log_figures import FEWEST, LogFigures
 from .fabric_round_figures import RoundFigures
 
 # The rate controllers that react to answers.
-CLOSED = ("closed-loop", "fixed-load", "fixed-feedback-rate", "maximum-rate")
+CLOSED = (
+    "closed-loop",
+    "fixed-load",
+    "fixed-feedback-rate",
+    "documented-feedback-rate",
+    "maximum-rate",
+)
 
 
 def read_load(

@@ -35,6 +35,7 @@ CONTROLLER_PATTERNS = {  # of the rate controllers whose load is steady
     "poisson": RANDOM,
     "fixed-load": CLOSED,
     "fixed-feedback-rate": CLOSED,
+    "documented-feedback-rate": CLOSED,
     "closed-loop": CLOSED,
 }
 

@@ -76,8 +76,6 @@ GetDiagnosticCodes()
         {Code::AMBIGUOUS_KEY, "ambiguous-key", "An abbreviated key fits several keys."},
         {Code::UNKNOWN_ENTRY, "unknown-entry", "A key selects an entry that its list does not have."},
         {Code::SHORT_RUN, "short-run", "A load ends before its first cycle is complete."},
-        {Code::REMOTE_BROKER, "remote-broker",
-            "A client is assigned to a broker at another site, although its own site has one."},
         {Code::NOT_BRIDGED, "not-bridged",
             "Messages reach no subscriber, because the bridge does not forward their topic."},
         {Code::TIGHT_MARGIN, "tight-margin",

@@ -60,7 +60,6 @@ enum class DiagnosticCode : uint8_t
     AMBIGUOUS_KEY,
     UNKNOWN_ENTRY,
     SHORT_RUN,
-    REMOTE_BROKER,
     NOT_BRIDGED,
     TIGHT_MARGIN,
     MISSING_UNIT,

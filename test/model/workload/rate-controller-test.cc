@@ -230,9 +230,47 @@ TEST(FixedLoadController, CutsItsOptionsToWholeNumbers)
     EXPECT_EQ(script.AskForSleep(), 0); // two unfinished, the target is 2
 }
 
-TEST(FixedFeedbackRateController, IsPacedAsFixedRateWhileFewerThanHalfTheLoadAreUnfinished)
+// The times in these three tests are those of Caliper 0.6.0's fixedFeedbackRate.js.
+TEST(FixedFeedbackRateController, SendsAtOnceUntilOneHasFinishedAndWhileFewAreUnfinished)
 {
-    RateScript script(MakeRate("fixed-feedback-rate", {{"tps", 10}, {"transactionLoad", 8}}), 2);
+    RateScript script(MakeRate("fixed-feedback-rate", {{"tps", 10}, {"transactionLoad", 4}}));
+    script.Count(50, 0, 0, 0);
+    EXPECT_EQ(script.AskForSleep(), -1);
+
+    script.Count(0, 49, 0, 100); // 1 of 4
+    EXPECT_EQ(script.AskForSleep(), -1);
+}
+
+TEST(FixedFeedbackRateController, IsPacedFromHalfTheLoadOnByAClockWithoutItsBackOffs)
+{
+    RateScript script(MakeRate("fixed-feedback-rate", {{"tps", 10}, {"transactionLoad", 4}}));
+    script.Count(10, 1, 0, 100); // 9 unfinished: 2 loads
+    script.Pass(300);
+    EXPECT_NEAR(script.AskForSleep(), 10 * 100 - 300, 1e-6);
+
+    script.Pass(1000);
+    EXPECT_NEAR(script.AskForSleep(), 2 * 100, 1e-6);
+
+    script.Pass(1200);
+    script.Count(1, 0, 0, 0);
+    EXPECT_NEAR(script.AskForSleep(), 11 * 100 - (1200 - 200), 1e-6);
+}
+
+TEST(FixedFeedbackRateController, BacksOffLongerEachTimeWhileNoneHasSucceeded)
+{
+    RateScript script(MakeRate("fixed-feedback-rate", {{"tps", 10}, {"transactionLoad", 4}}));
+    script.Count(4, 0, 1, 100);
+    script.Pass(100'000);
+
+    for (int turn = 1; turn <= 32; ++turn)
+    {
+        EXPECT_NEAR(script.AskForSleep(), std::min(turn, 30) * 100, 1e-6);
+    }
+}
+
+TEST(DocumentedFeedbackRateController, IsPacedAsFixedRateWhileFewerThanHalfTheLoadAreUnfinished)
+{
+    RateScript script(MakeRate("documented-feedback-rate", {{"tps", 10}, {"transactionLoad", 8}}), 2);
 
     // A gap of 1000 / (10 / 2) ms; none is unfinished when the next is due.
     ExpectTimes(script.Send(4, 150), {0, 200, 400, 600});
@@ -242,9 +280,9 @@ TEST(FixedFeedbackRateController, IsPacedAsFixedRateWhileFewerThanHalfTheLoadAre
     EXPECT_NEAR(script.AskForSleep(), 5 * 200 - 800, 1e-6);
 }
 
-TEST(FixedFeedbackRateController, SendsAtOnceFromHalfTheLoadOnUntilAllOfItIsUnfinished)
+TEST(DocumentedFeedbackRateController, SendsAtOnceFromHalfTheLoadOnUntilAllOfItIsUnfinished)
 {
-    RateScript script(MakeRate("fixed-feedback-rate", {{"tps", 10}, {"transactionLoad", 8}}), 2);
+    RateScript script(MakeRate("documented-feedback-rate", {{"tps", 10}, {"transactionLoad", 8}}), 2);
     script.Count(2, 0, 0, 0); // 2 of 4: ahead of its rate, but a back-off of 0
     EXPECT_EQ(script.AskForSleep(), -1);
 
@@ -255,9 +293,9 @@ TEST(FixedFeedbackRateController, SendsAtOnceFromHalfTheLoadOnUntilAllOfItIsUnfi
     EXPECT_NEAR(script.AskForSleep(), 100, 1e-6);
 }
 
-TEST(FixedFeedbackRateController, BacksOffByTheLoadsThatAreUnfinished)
+TEST(DocumentedFeedbackRateController, BacksOffByTheLoadsThatAreUnfinished)
 {
-    RateScript script(MakeRate("fixed-feedback-rate",
+    RateScript script(MakeRate("documented-feedback-rate",
                                {{"tps", 1000}, {"transactionLoad", 4}, {"sleepTime", 70}}));
     script.Count(15, 1, 0, 100); // 14 unfinished: 3 loads
     script.Pass(5000);
@@ -273,9 +311,9 @@ TEST(FixedFeedbackRateController, BacksOffByTheLoadsThatAreUnfinished)
     EXPECT_NEAR(script.AskForSleep(), 10 * 70, 1e-6);
 }
 
-TEST(FixedFeedbackRateController, BacksOffAlsoWhileNoneHasFinished)
+TEST(DocumentedFeedbackRateController, BacksOffAlsoWhileNoneHasFinished)
 {
-    RateScript script(MakeRate("fixed-feedback-rate", {{"tps", 1000}, {"transactionLoad", 4}}));
+    RateScript script(MakeRate("documented-feedback-rate", {{"tps", 1000}, {"transactionLoad", 4}}));
 
     // Paced until half the load is unfinished, then at once until all of it is; one sleep each for
     // one load, two from eight unfinished on.

@@ -157,11 +157,13 @@ class LedgerDraw(Draw):
         source = self.source
         rate = source.choice((0.5, 1, 5, 20, MOST_TRANSACTIONS))
         load = self.workers * source.choice((1, 3, 10))
+        # Caliper's own has no highest rate, so only a number of transactions limits it.
+        feedback = "documented-feedback-rate" if is_timed else "fixed-feedback-rate"
         options: dict[str, dict[str, Any]] = {
             "fixed-rate": {"tps": rate},
             "fixed-load": {"transactionLoad": load, "startTps": max(1, rate)},
-            "fixed-feedback-rate": {"tps": max(1, rate), "transactionLoad": load,
-                                    "sleepTime": source.choice((1, 100))},
+            feedback: {"tps": max(1, rate), "transactionLoad": load,
+                       "sleepTime": source.choice((1, 100))},
             "linear-rate": {"startingTps": rate, "finishingTps": source.choice((1, 30))},
             "maximum-rate": {"tps": max(1, rate), "step": source.choice((1, 5)),
                              "sampleInterval": source.choice((1, 10))},
