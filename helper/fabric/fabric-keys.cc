@@ -746,8 +746,9 @@ TransactionRow::Describe()
         Column("block", &Row::block, "",
             "Number of the transaction's block in its channel. Empty if committed_s is empty."),
         Column("code", &Row::code, "",
-            "Result code: VALID or another TxValidationCode for a write, OK for a read, or the "
-            "gRPC status of the call that failed."),
+            "Result code: VALID or another TxValidationCode for a write, OK for a read, the "
+            "gRPC status of the call that failed, or in-flight if the client was still waiting "
+            "when the run ended."),
         Column("envelope_bytes", &Row::envelope, "B",
             "Size of the transaction's envelope. 0 for a query."),
         Column("proposal_bytes", &Row::proposal, "B", "Size of the signed proposal."),
@@ -789,7 +790,7 @@ UnconfirmedRow::Describe()
             "acknowledged."),
         Column("end_s", &Row::ended, "s", "When the client stopped waiting."),
         Column("code", &Row::code, "",
-            "The gRPC status that the client received. DEADLINE_EXCEEDED if the client was still "
+            "The gRPC status that the client received, or in-flight if the client was still "
             "waiting when the run ended."),
         Column("outcome", &Row::outcome, "",
             "What happened to the transaction: committed if it is in a peer's ledger. Otherwise "

@@ -626,8 +626,9 @@ LedgerPart::EndTransactions()
     m_submitter->StopRetrying();
     for (const auto& client : m_fabric.GetClients())
     {
-        client->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+        client->LeaveInFlight();
     }
+    m_workload->CutOff();
     if (m_modules)
     {
         m_modules->EndStep();

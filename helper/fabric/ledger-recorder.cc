@@ -149,7 +149,7 @@ LedgerRecorder::HandleEnded(const std::string& round,
     {
         m_blocks.Forget(result.transactionId);
     }
-    if (!result.IsSuccess())
+    if (!result.IsSuccess() && !result.IsInFlight())
     {
         m_failures[round].Add(client, result.code, result.error);
     }

@@ -108,7 +108,10 @@ LedgerSubmitter::Submit(const RoundSpec& round,
                                           context);
     request.isReadOnly = round.isReadOnly.value_or(request.isReadOnly);
     auto answered = [ended = std::move(ended)](const TransactionResult& result) {
-        ended(result.IsSuccess());
+        if (!result.IsInFlight())
+        {
+            ended(result.IsSuccess());
+        }
     };
     Attempt(std::make_shared<Call>(
         Call{round, name, transaction, client, std::move(request), std::move(answered)}));

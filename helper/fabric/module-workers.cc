@@ -531,7 +531,7 @@ ModuleWorkers::HandleResult(Batch& batch, std::size_t index, const TransactionRe
     {
         Tell(batch.worker, std::move(batch.event));
     }
-    if (batch.counted)
+    if (batch.counted && !result.IsInFlight())
     {
         batch.counted(result.IsSuccess());
     }

@@ -235,7 +235,7 @@ class StepLedgerPart : public SimulationPart, public StepLedger
     {
         for (const auto& [name, client] : m_clients)
         {
-            client.gateway->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+            client.gateway->LeaveInFlight();
         }
         m_ledger.GetRecorder().HandleRoundEnded(STEP_ROUND);
     }

@@ -65,16 +65,10 @@ UnconfirmedRecorder::HandleCrash(const std::string& node, bool isStop)
 }
 
 bool
-UnconfirmedRecorder::Transaction::IsPending() const
-{
-    return result.error == "the run has ended";
-}
-
-bool
 UnconfirmedRecorder::HasFailures() const
 {
     return std::any_of(m_transactions.begin(), m_transactions.end(), [](const auto& transaction) {
-        return !transaction.IsPending();
+        return !transaction.result.IsInFlight();
     });
 }
 
@@ -113,7 +107,7 @@ UnconfirmedRecorder::MakeTable() const
         row.ordered = TimeCell::IfReached(result.ordered);
         row.ended = result.ended;
         row.code = result.code;
-        row.outcome = transaction.IsPending()               ? "pending"
+        row.outcome = result.IsInFlight()                   ? "pending"
                       : result.ordered.IsStrictlyNegative() ? "refused"
                                                             : "lost";
         for (const auto* ledger : ledgers[result.channel])

@@ -58,8 +58,6 @@ class UnconfirmedRecorder
         uint64_t number;
         std::string client;
         TransactionResult result;
-
-        bool IsPending() const; //!< its client was still waiting when the run ended
     };
 
     uint64_t m_run;

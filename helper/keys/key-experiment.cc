@@ -272,16 +272,13 @@ KeyExperiment::Finish()
 {
     m_loadEnd.Cancel();
     m_watchdog.Stop();
-    m_phase = Phase::FINISHED;
-    if (!m_tracker)
+    // Until the rounds have ended, the watchdog tells what is lost. After them, only age does.
+    const bool wasWatched = std::exchange(m_phase, Phase::FINISHED) != Phase::FINISHED;
+    if (m_tracker) // else the run has ended before Install
     {
-        return; // the run has ended before Install
+        m_tracker->LeaveInFlight(UINT32_MAX,
+                                 wasWatched ? Time() : Simulator::Now() - m_verificationTimeout);
     }
-    if (!m_duration.IsZero())
-    {
-        m_tracker->LeaveInFlight(m_count);
-    }
-    m_tracker->EndUnfinished(UINT32_MAX);
 }
 
 void
@@ -496,7 +493,7 @@ KeyExperiment::StartRound()
     {
         m_watchdog.Stop();
         m_phase = Phase::FINISHED;
-        m_tracker->EndUnfinished(m_count);
+        m_tracker->LeaveInFlight(m_count, Simulator::Now() - m_verificationTimeout);
         m_finished ? m_finished() : Simulator::Stop();
         return;
     }

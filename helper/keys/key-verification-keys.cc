@@ -328,8 +328,9 @@ OperationRow::Describe()
             "How the operation ended: ok, mismatch (verification found a different key), timeout, "
             "undeliverable (the data could not be sent, delivered or decrypted), dropped (the "
             "sender's queue was full), sender-down (the sender had crashed, or crashed while the "
-            "operation was in its queue) or in-flight (timeLimit ended a run under load before the "
-            "operation had ended). The outcome of an attack is accepted or refused."),
+            "operation was in its queue) or in-flight (the run ended before the operation did). A "
+            "program's data that has not arrived by then is undeliverable if it is older than "
+            "keyVerification.verificationTimeout. The outcome of an attack is accepted or refused."),
         Column("keygen_s", &Row::keygen, "s",
             "Part of the latency spent generating key pairs, on devices and, with the protocol "
             "SSCP, on the broker."),

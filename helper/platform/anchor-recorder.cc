@@ -121,7 +121,7 @@ AnchorRecorder::FindBest(const Anchor& anchor) const
     const auto rank = [this](const TransactionResult& result) {
         return std::tuple(!result.IsSuccess(),
                           FindValidation(result) != "VALID",
-                          result.error != RUN_ENDED,
+                          !result.IsInFlight(),
                           result.ended);
     };
     const AnchorTransaction* best = nullptr;
@@ -139,7 +139,7 @@ AnchorRecorder::FindBest(const Anchor& anchor) const
 void
 AnchorRecorder::SetOutcome(AnchorRow& row, const TransactionResult& result) const
 {
-    if (result.IsSuccess() || result.error == RUN_ENDED)
+    if (result.IsSuccess() || result.IsInFlight())
     {
         row.outcome = result.IsSuccess() ? "ok" : "in-flight";
         return;

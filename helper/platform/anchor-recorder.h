@@ -69,10 +69,6 @@ struct Anchor
 class AnchorRecorder : public SimulationPart
 {
   public:
-    /// The error with which transactions are ended that are pending at the end of the run.
-    /// LedgerRecorder knows them by it, too.
-    static constexpr const char* RUN_ENDED = "the run has ended";
-
     AnchorRecorder(SharedNetwork& network, const FabricNetwork& fabric); //!< which outlives this
 
     Anchor& Add(Anchor anchor); //!< adds the next row; the reference stays valid

@@ -122,8 +122,7 @@ class AnchoringPart : public SimulationPart
         m_watchdog.Stop();
         for (const auto& [name, subscriber] : m_subscribers)
         {
-            m_nodes.GetClient(name)->FailPending(GrpcCode::DEADLINE_EXCEEDED,
-                                                 AnchorRecorder::RUN_ENDED);
+            m_nodes.GetClient(name)->LeaveInFlight();
         }
         m_ledger.GetRecorder().HandleRoundEnded(ANCHORING_ROUND);
         const auto& senders = m_traffic.GetRecorder().GetSenders();

@@ -102,8 +102,7 @@ class DeviceLedgerPart : public SimulationPart
         {
             if (device.group->usesLedger)
             {
-                m_nodes.GetClient(device.environment.name)
-                    ->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+                m_nodes.GetClient(device.environment.name)->LeaveInFlight();
             }
         }
         m_ledger.GetRecorder().HandleRoundEnded(ROUND);

@@ -189,7 +189,7 @@ PlatformClients::Finish()
 {
     for (const auto& connection : m_connections)
     {
-        connection.sdk->FailPending("the run has ended");
+        connection.sdk->LeaveInFlight();
     }
     m_ledger.GetRecorder().HandleRoundEnded(ROUND);
 }

@@ -313,9 +313,12 @@ PlatformGateways::CountPending() const
 void
 PlatformGateways::Finish()
 {
-    while (!m_forwarded.empty()) // answers that did not reach the application any more
+    while (!m_forwarded.empty()) // whatever the gateway has, the application is still waiting
     {
         const auto [node, number] = m_forwarded.begin()->first;
+        auto& call = m_forwarded.begin()->second.call;
+        call.outcome = "in-flight";
+        call.code.clear();
         HandleDelivered(node, number);
     }
 }

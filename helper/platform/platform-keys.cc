@@ -332,9 +332,9 @@ RequestRow::Describe()
         Column("outcome", &Row::outcome, "",
             "How the attempt ended: ok (the provider carried out the request), refused (the "
             "provider responded with a nonzero status), unavailable (the service was not "
-            "registered), timeout (no response arrived) or failed (a transaction failed, the "
+            "registered), timeout (no response arrived in time), failed (a transaction failed, the "
             "off-chain data could not be stored, the response could not be read, or the requester "
-            "crashed)."),
+            "crashed) or in-flight (the requester was still waiting when the run ended)."),
         OrNumber(Column("code", &Row::code, "",
             "Result code: the numeric status in the provider's response, Fabric's code for a "
             "failed transaction, DATA_NOT_STORED, RESPONSE_NOT_FOUND or CRASHED. If the column "

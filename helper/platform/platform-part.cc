@@ -181,7 +181,7 @@ PlatformPart::Finish()
     m_forwarding.Finish(!m_isCutShort);
     m_clients.GiveUp();
     m_gateways.Finish();
-    m_forwarding.FailPending();
+    m_forwarding.LeaveInFlight();
     m_clients.Finish();
 }
 

@@ -82,7 +82,7 @@ RequestRecorder::MakeTable(const LedgerRecorder& ledger) const
         row.responseCommitted = TimeCell::IfReached(response.committed);
         row.responseNotified = TimeCell::IfReached(call.notified);
         row.responseFetched = TimeCell::IfReached(call.fetched);
-        if (!call.fetched.IsStrictlyNegative())
+        if (!call.fetched.IsStrictlyNegative() && call.outcome != "in-flight")
         {
             row.delivered = TimeCell::IfReached(trip.delivered);
         }

@@ -189,12 +189,11 @@ TopicForwarding::Finish(bool isOver)
 }
 
 void
-TopicForwarding::FailPending()
+TopicForwarding::LeaveInFlight()
 {
     for (const auto& [gateway, count] : m_pending)
     {
-        m_nodes.GetClient(gateway)->FailPending(GrpcCode::DEADLINE_EXCEEDED,
-                                                AnchorRecorder::RUN_ENDED);
+        m_nodes.GetClient(gateway)->LeaveInFlight();
     }
 }
 

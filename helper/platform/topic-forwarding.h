@@ -76,7 +76,7 @@ class TopicForwarding
     std::string GetAwaited() const; //!< @return in words, what may yet reach a gateway
 
     void Finish(bool isOver); //!< @param isOver false: the run was cut short
-    void FailPending();       //!< ends the gateways' transactions
+    void LeaveInFlight();     //!< ends the gateways' transactions
 
   private:
     void Call(const std::string& gateway,

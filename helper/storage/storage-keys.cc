@@ -222,10 +222,10 @@ StreamRow::Describe()
         Column("outcome", &Row::outcome, "",
             "How the viewing ended: ok (the viewer watched and left), denied (the viewer received "
             "no token), refused (the server rejected the viewer or was unreachable), cut (the "
-            "stream or the connection ended early) or blank (the viewer left before the first "
-            "frame)."),
+            "stream or the connection ended early), blank (the viewer left before the first "
+            "frame) or in-flight (the run ended before the first frame)."),
         Column("detail", &Row::detail, "",
-            "The reason for the outcome. Empty if the outcome is ok."),
+            "The reason for the outcome. Empty if the outcome is ok or in-flight."),
     });
     // clang-format on
     return table;

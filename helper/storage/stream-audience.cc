@@ -57,6 +57,11 @@ StreamAudience::Finish()
     m_ended = nullptr;
     for (auto& [name, viewer] : m_viewers)
     {
+        if (viewer.current && viewer.current->shown.IsStrictlyNegative())
+        {
+            viewer.player->Stop();
+            HandleEnd(viewer, "in-flight", "");
+        }
         Leave(viewer);
     }
 }
@@ -132,6 +137,11 @@ StreamAudience::FindViewer(const NodeEnvironment& environment)
 void
 StreamAudience::HandleAnswer(Viewer& viewer, Viewing& viewing, const ServiceCall& call)
 {
+    if (call.outcome == "in-flight")
+    {
+        End(viewing, call.outcome, "");
+        return;
+    }
     const auto url = call.outcome == "ok" ? StreamUrl::FromText(call.returnValue) : std::nullopt;
     if (!url)
     {

@@ -231,11 +231,11 @@ PlatformSdk::Unsubscribe()
 }
 
 void
-PlatformSdk::FailPending(const std::string& message)
+PlatformSdk::LeaveInFlight()
 {
     if (m_client) // else nothing could be asked yet
     {
-        m_client->FailPending(GrpcCode::DEADLINE_EXCEEDED, message);
+        m_client->LeaveInFlight();
     }
 }
 

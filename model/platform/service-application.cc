@@ -111,7 +111,7 @@ ServiceApplication::GiveUp()
     const auto pending = m_pending; // End removes them
     for (const auto& [id, own] : pending)
     {
-        End(own, "timeout", "");
+        End(own, "in-flight", "");
     }
 }
 

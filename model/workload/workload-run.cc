@@ -160,6 +160,19 @@ WorkloadRun::StopSending()
     }
 }
 
+void
+WorkloadRun::CutOff()
+{
+    if (!m_rounds.empty())
+    {
+        const auto workers = m_rounds.back(); // the last to end may start the next round
+        for (const auto& worker : workers)
+        {
+            worker->End();
+        }
+    }
+}
+
 bool
 WorkloadRun::IsEnded() const
 {

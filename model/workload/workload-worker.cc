@@ -210,7 +210,16 @@ WorkloadWorker::StopSending()
 void
 WorkloadWorker::EndIfDone()
 {
-    if (m_stopped || m_sending || m_context.statistics->GetUnfinished() > 0)
+    if (!m_sending && !m_stopped && m_context.statistics->GetUnfinished() <= 0)
+    {
+        End();
+    }
+}
+
+void
+WorkloadWorker::End()
+{
+    if (m_stopped)
     {
         return;
     }

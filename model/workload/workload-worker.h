@@ -59,6 +59,9 @@ class WorkloadWorker : public SimpleRefCount<WorkloadWorker>
     void Start();
     /// Sends no more, and waits for what it has sent.
     void StopSending();
+
+    /// Ends its part of the round now, without waiting for unfinished transactions.
+    void End();
     void Stop();        //!< sends nothing more and calls nothing more
 
     /// Counts transactions that a module sends at once, now.

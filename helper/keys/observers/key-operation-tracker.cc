@@ -15,6 +15,17 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+bool
+IsSend(const KeyOperation& operation)
+{
+    return operation.operation == "datasend" || operation.operation == "topic-send";
+}
+
+} // namespace
+
 KeyOperationTracker::KeyOperationTracker(uint32_t devices, EventLog& events, uint32_t madeUp)
     : m_devices(devices),
       m_events(events),
@@ -137,32 +148,14 @@ KeyOperationTracker::EndUnfinished(uint32_t last, Time begunBefore)
 {
     uint64_t forgotten = 0;
     // A listener may start the next operation, so the open ones are collected first.
-    const auto sendings = m_sendings.GetOpen().CloseAll(last);
-    for (const auto& rows : {m_registrations.GetOpen().CloseAll(),
-                             m_topics.TakeUnfinished(),
-                             m_verifications.GetOpen().CloseAll(last)})
-    {
-        for (const auto& row : rows)
-        {
-            if (row.start >= begunBefore)
-            {
-                ++forgotten;
-                continue;
-            }
-            m_feed.CutShort(row, "timeout");
-        }
-    }
-    for (const auto& row : sendings)
+    for (const auto& row : CloseAll(last))
     {
         if (row.start >= begunBefore)
         {
             ++forgotten;
             continue;
         }
-        m_events.Add(mtptopic::ClientId(row.source),
-                     "undeliverable",
-                     "data to " + m_feed.Describe(row.target) + " did not arrive");
-        m_feed.CutShort(row, "undeliverable");
+        EndAsLost(row);
     }
     return forgotten;
 }
@@ -173,26 +166,49 @@ KeyOperationTracker::ListUnfinished()
     auto rows = m_topics.ListUnfinished();
     m_registrations.GetOpen().AppendTo(rows);
     m_verifications.GetOpen().AppendTo(rows);
-    const std::size_t firstSending = rows.size();
     m_sendings.GetOpen().AppendTo(rows);
-    for (std::size_t index = 0; index < rows.size(); ++index)
+    for (auto& row : rows)
     {
-        rows[index].outcome = index < firstSending ? "timeout" : "undeliverable";
+        row.outcome = IsSend(row) ? "undeliverable" : "timeout";
     }
     return rows;
 }
 
 void
-KeyOperationTracker::LeaveInFlight(uint32_t last)
+KeyOperationTracker::LeaveInFlight(uint32_t last, Time lostBefore)
 {
-    for (const auto& rows :
-         {m_verifications.GetOpen().CloseAll(last), m_sendings.GetOpen().CloseAll(last)})
+    // A verification has a timeout of its own, so one that is still open has not reached it.
+    for (const auto& row : m_verifications.GetOpen().CloseAll(last))
     {
-        for (const auto& row : rows)
-        {
-            m_feed.CutShort(row, "in-flight");
-        }
+        m_feed.CutShort(row, "in-flight");
     }
+    for (const auto& row : CloseAll(last))
+    {
+        row.start < lostBefore ? EndAsLost(row) : m_feed.CutShort(row, "in-flight");
+    }
+}
+
+/// @return the operations that were open, the sends last. @param last as for EndUnfinished
+std::vector<KeyOperation>
+KeyOperationTracker::CloseAll(uint32_t last)
+{
+    auto rows = m_registrations.GetOpen().CloseAll();
+    rows.append_range(m_topics.TakeUnfinished());
+    rows.append_range(m_verifications.GetOpen().CloseAll(last));
+    rows.append_range(m_sendings.GetOpen().CloseAll(last));
+    return rows;
+}
+
+void
+KeyOperationTracker::EndAsLost(const KeyOperation& row)
+{
+    if (IsSend(row))
+    {
+        m_events.Add(mtptopic::ClientId(row.source),
+                     "undeliverable",
+                     "data to " + m_feed.Describe(row.target) + " did not arrive");
+    }
+    m_feed.CutShort(row, IsSend(row) ? "undeliverable" : "timeout");
 }
 
 void

@@ -83,9 +83,10 @@ class KeyOperationTracker
     /// @return the open operations, with the outcomes that EndUnfinished would give them.
     std::vector<KeyOperation> ListUnfinished();
 
-    /// Ends the open verifications and sends of the devices up to number @p last as in-flight: the
-    /// run is over, although they might still have succeeded.
-    void LeaveInFlight(uint32_t last);
+    /// Ends all open operations as in-flight: the run is over, although they might still have
+    /// succeeded. @param last as for EndUnfinished
+    /// @param lostBefore an earlier one without a timeout of its own ends as by EndUnfinished
+    void LeaveInFlight(uint32_t last, Time lostBefore);
 
     /// Reports how an attack ended, also as an event of @p target.
     /// @param type replay, sybil … @param attacker and @param target names of nodes
@@ -133,6 +134,8 @@ class KeyOperationTracker
     void HandleKeysStored(uint32_t holder, const std::vector<PublicKey>& keys);
     void HandleVerified(uint32_t sender, uint32_t operation, const VerificationResult& result);
 
+    std::vector<KeyOperation> CloseAll(uint32_t last);
+    void EndAsLost(const KeyOperation& row);
     void StartSending(uint32_t sender, uint32_t operation, const KeyOwner& recipient);
     uint64_t* FindBytes(const MqttPublish& publish, const MtpHeading& heading);
 

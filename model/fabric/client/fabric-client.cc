@@ -197,14 +197,14 @@ FabricClient::Invoke(const TransactionRequest& request, Done done)
 }
 
 void
-FabricClient::FailPending(GrpcCode code, const std::string& message)
+FabricClient::LeaveInFlight()
 {
     const auto pending = m_transactions; // a callback may start a new transaction, or end others
     for (const auto& [number, transaction] : pending)
     {
         if (m_transactions.count(number) > 0)
         {
-            transaction->Fail(code, message);
+            transaction->LeaveInFlight();
         }
     }
 }

@@ -150,6 +150,13 @@ FabricTransaction::Fail(GrpcCode code, const std::string& message)
 }
 
 void
+FabricTransaction::LeaveInFlight()
+{
+    m_result.code = TransactionResult::IN_FLIGHT;
+    End();
+}
+
+void
 FabricTransaction::End()
 {
     Leave();

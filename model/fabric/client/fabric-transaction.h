@@ -39,6 +39,8 @@ class FabricTransaction : public std::enable_shared_from_this<FabricTransaction>
     void Abandon(); //!< ends it without a callback
     void Fail(GrpcCode code, const std::string& message);
 
+    void LeaveInFlight(); //!< ends it without an outcome
+
     const TransactionResult& GetResult() const;
 
   protected:

@@ -41,30 +41,30 @@ class FabricGatewayClientTest : public GrpcWorld
     Ptr<FabricGatewayClient> user = CreateObject<FabricGatewayClient>();
 };
 
-TEST_F(FabricGatewayClientTest, FailsATransactionThatIsNotYetProposed)
+TEST_F(FabricGatewayClientTest, LeavesATransactionInFlightThatIsNotYetProposed)
 {
     std::vector<std::string> codes;
     user->Invoke(request,
                  [&codes](const TransactionResult& result) { codes.push_back(result.code); });
 
-    user->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+    user->LeaveInFlight();
     Run();
 
-    EXPECT_EQ(codes, std::vector<std::string>{"DEADLINE_EXCEEDED"});
+    EXPECT_EQ(codes, std::vector<std::string>{"in-flight"});
 }
 
-TEST_F(FabricGatewayClientTest, EndsATransactionOnceThoughACallbackFailsItToo)
+TEST_F(FabricGatewayClientTest, EndsATransactionOnceThoughACallbackEndsItToo)
 {
     uint32_t ended = 0;
     for (uint32_t i = 0; i < 2; ++i)
     {
         user->Invoke(request, [this, &ended](const TransactionResult&) {
             ++ended;
-            user->FailPending(GrpcCode::CANCELLED, "");
+            user->LeaveInFlight();
         });
     }
 
-    user->FailPending(GrpcCode::CANCELLED, "");
+    user->LeaveInFlight();
 
     EXPECT_EQ(ended, 2U);
 }
