@@ -1346,7 +1346,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "1/s",
                 "Target send rate of all workers together, or its mean if the round's rate controller varies it. "
                 "Caliper's own report does not have this column. Empty for the controller replay-rate, for "
-                "plug-ins, and for controllers that react to responses (fixed-load, maximum-rate, closed-loop)."),
+                "plug-ins, and for controllers that react to responses (fixed-load, fixed-feedback-rate, "
+                "maximum-rate, closed-loop)."),
             "Send Rate (TPS)": (
                 "real", "1/s",
                 "Number of transactions (Succ + Fail), divided by the time from the creation of the first "
