@@ -20,6 +20,18 @@ namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
+
+bool
+MentionsText(const ScenarioValue& value, const std::string& text)
+{
+    const auto mentions = [&text](const ScenarioValue& part) { return MentionsText(part, text); };
+    return value.text.contains(text) || std::ranges::any_of(value.items, mentions) ||
+           std::ranges::any_of(value.entries, mentions, &ScenarioEntry::value);
+}
+
+} // namespace
 
 MosquittoImport::MosquittoImport(const ScenarioValue& scenario, const ScenarioValue& file)
     : m_scenario(scenario),
@@ -64,7 +76,19 @@ MosquittoImport::HasFaults() const
 {
     const auto* faults = m_scenario.Find("faults");
     return (faults && (!faults->items.empty() || !faults->entries.empty())) ||
-           IsWritten("sweep.faults");
+           IsWritten("sweep.faults") || IsWritten("faultSchedule.program");
+}
+
+bool
+MosquittoImport::HasProgramClients() const
+{
+    return IsWritten("devices") || IsWritten("serve");
+}
+
+bool
+MosquittoImport::MayUseTopics(const std::string& prefix) const
+{
+    return HasProgramClients() || MentionsText(m_scenario, prefix);
 }
 
 std::optional<std::string>
@@ -228,13 +252,22 @@ MosquittoImport::LeaveOut(const MosquittoOption* option,
     {
         return;
     }
-    Warn(*option, "not simulated: " + what, "", DiagnosticCode::NOT_SIMULATED);
-    if (const auto& name = label.empty() ? option->name : label;
-        !std::ranges::contains(m_leftOut, name))
+    const auto& name = label.empty() ? option->name : label;
+    const auto* waived = m_scenario.FindPath("mqtt.notSimulated");
+    if (waived && waived->kind != ScenarioValue::Kind::NOTHING &&
+        (waived->text == name || (!waived->IsScalar() && waived->items.empty()) ||
+         std::ranges::contains(waived->items, name, &ScenarioValue::text)))
     {
-        m_leftOut.push_back(name);
-        Put("mqtt.notSimulated", MakeList(WriteNames(m_leftOut).items, m_origin));
+        return;
     }
+    m_refusals.push_back(Diagnostic::Because(
+        DiagnosticCode::NOT_SIMULATED,
+        option->location,
+        option->name,
+        "not simulated: " + what,
+        Format("if it does not matter, list '{}' in mqtt.notSimulated, or waive all such options "
+               "with mqtt.notSimulated: []",
+               name)));
 }
 
 const ScenarioValue&
@@ -247,6 +280,12 @@ const std::vector<Diagnostic>&
 MosquittoImport::GetWarnings() const
 {
     return m_warnings;
+}
+
+const std::vector<Diagnostic>&
+MosquittoImport::GetRefusals() const
+{
+    return m_refusals;
 }
 
 } // namespace iotledger

@@ -30,7 +30,7 @@ struct MosquittoMapping
 
 /**
  * @ingroup iot-ledger
- * @brief Collects the keys and the warnings that a mosquitto.conf adds to a scenario.
+ * @brief Collects the keys, warnings and errors that a mosquitto.conf adds to a scenario.
  */
 class MosquittoImport
 {
@@ -52,6 +52,12 @@ class MosquittoImport
 
     bool IsBefore(const std::string& release) const; //!< @return whether `mqtt.mosquitto` is
     bool HasFaults() const;                          //!< at any point of a sweep
+
+    /// @return whether programs, whose topics and options the scenario does not show, are clients.
+    bool HasProgramClients() const;
+
+    /// @return whether a client may use a topic that begins with @p prefix, such as $SYS.
+    bool MayUseTopics(const std::string& prefix) const;
 
     /// @return the path that an option names. If there is no such file, the option is not
     /// simulated, with @p consequence.
@@ -82,21 +88,22 @@ class MosquittoImport
     /// @return the options of the configuration or ACL file at @p path, which @p source names.
     std::vector<MosquittoOption> ReadFile(const std::string& path, const MosquittoOption& source);
 
-    /// Warns that an option is not simulated, and lists it in `mqtt.notSimulated`.
-    /// @param option null: nothing happens @param label in the list; by default the option's name
+    /// Notes an error for an option that is not simulated, unless `mqtt.notSimulated` waives it.
+    /// @param option null: nothing happens @param label in that list; by default the option's name
     void LeaveOut(const MosquittoOption* option,
                   const std::string& what,
                   const std::string& label = "");
 
     const ScenarioValue& GetKeys() const;
     const std::vector<Diagnostic>& GetWarnings() const;
+    const std::vector<Diagnostic>& GetRefusals() const; //!< @return those of LeaveOut
 
   private:
     const ScenarioValue& m_scenario;
     MosquittoOption m_origin;
     ScenarioValue m_keys;
     std::vector<Diagnostic> m_warnings;
-    std::vector<std::string> m_leftOut;
+    std::vector<Diagnostic> m_refusals;
 };
 
 } // namespace iotledger

@@ -27,9 +27,10 @@ DescribeMosquittoKeys()
             "the first listener that other hosts can reach, or else the first one.")
             .FromZero().UpTo(65535).NotSwept(),
         Structure("mqtt.notSimulated", Shape::TEXTS, "a list of options such as [memory_limit]",
-            "The options of mqtt.config that may change the results, but are not simulated. The "
-            "answer and the verdict name them. Reading the file fills this list; write [] if you "
-            "know that they do not matter.").Optional().NotSwept().AsOutput(),
+            "An option of mqtt.config that may change the results, but is not simulated, is refused "
+            "unless this key waives it. An empty list waives all such options. A list of names "
+            "waives only these, and the answer and the verdict name them.")
+            .Optional().NotSwept().AsOutput(),
         Own("mqtt.allowUnknownUsers", Form::FLAG, "",
             "Whether a client may connect with a user name that is not in mqtt.users. mosquitto "
             "allows that only with allow_anonymous and without a password_file. Default: false if "

@@ -159,10 +159,6 @@ ImportListenerTls(const MosquittoConfig& config, MosquittoImport& import)
         import.Put({"require_certificate", "network.tls.mutual", "false"},
                    listener.Find("require_certificate"));
         import.LeaveOut(listener.Find("tls_engine"), "the speed of a cryptographic engine");
-        if (listener.FindTrue("require_certificate"))
-        {
-            import.LeaveOut(listener.Find("crlfile"), "the refusal of revoked certificates");
-        }
         LeaveOutTlsChoices(listener, "", import);
     }
     else if (const auto* psk = listener.Find("psk_hint"))
@@ -176,7 +172,7 @@ ImportListenerTls(const MosquittoConfig& config, MosquittoImport& import)
     }
 }
 
-/// Reports the options that change results, and belong to no key.
+/// Refuses the options that change results, and belong to no key.
 void
 LeaveOutUnmodeled(const MosquittoConfig& config, MosquittoImport& import)
 {
@@ -193,17 +189,27 @@ LeaveOutUnmodeled(const MosquittoConfig& config, MosquittoImport& import)
                         "the loss of messages and connections at this limit");
     }
     import.LeaveOut(broker.FindPositive("global_max_clients"), "a limit on sessions");
-    import.LeaveOut(broker.FindTrue("enable_control_api"), "the topics under $CONTROL");
+    const auto isUsed = [&](const std::string& prefix) {
+        const auto isBridged = [&prefix](const MosquittoSection& bridge) {
+            return std::ranges::any_of(bridge.options, [&prefix](const MosquittoOption& option) {
+                return option.name == "topic" && option.value.contains(prefix);
+            });
+        };
+        return import.MayUseTopics(prefix) || std::ranges::any_of(config.bridges, isBridged);
+    };
+    if (isUsed("$CONTROL"))
+    {
+        import.LeaveOut(broker.FindTrue("enable_control_api"), "the topics under $CONTROL");
+    }
     import.LeaveOut(listener.Find("enable_proxy_protocol"), "a proxy in front of the broker");
     for (const auto& option : broker.options)
     {
-        if (option.name == "log_dest" && option.GetWord() == "topic")
+        if (option.name == "log_dest" && option.GetWord() == "topic" && isUsed("$SYS"))
         {
             import.LeaveOut(&option, "the messages under $SYS/broker/log", "log_dest topic");
         }
     }
-    const auto version = import.FindWritten("mqtt.protocolVersion");
-    if (version != "4")
+    if (import.HasProgramClients()) // other clients announce no Topic Alias Maximum
     {
         import.LeaveOut(listener.FindPositive("max_topic_alias_broker"),
                         "topic aliases, which shorten the broker's packets");
@@ -213,7 +219,11 @@ LeaveOutUnmodeled(const MosquittoConfig& config, MosquittoImport& import)
         const auto lacks = [accepted](char digit) {
             return accepted->GetText().find(digit) == std::string::npos;
         };
-        const auto needed = version.empty() ? "45" : version;
+        auto needed = import.FindWritten("mqtt.protocolVersion");
+        if (needed.empty())
+        {
+            needed = import.HasProgramClients() ? "45" : "4";
+        }
         if (std::any_of(needed.begin(), needed.end(), lacks))
         {
             import.LeaveOut(
@@ -257,6 +267,10 @@ ImportMosquittoConfig(ScenarioValue& scenario)
     ImportMosquittoAccess(config, import);
     ImportMosquittoBridges(config, import);
     LeaveOutUnmodeled(config, import);
+    if (!import.GetRefusals().empty())
+    {
+        throw ScenarioError(import.GetRefusals());
+    }
 
     // The file's contents take the place of the keys that selected them.
     scenario.PutPath(key, ScenarioValue::MakeScalar("none"));
