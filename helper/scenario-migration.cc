@@ -145,6 +145,14 @@ class Migration
         });
     }
 
+    /// @return whether a key has a value, at least at some point of the sweep.
+    bool HasValue(std::string_view key, const std::string& text)
+    {
+        bool isFound = false;
+        VisitValues(key, [&](const ScenarioValue& value) { isFound |= value.text == text; });
+        return isFound;
+    }
+
     /// For a value that is refused today: @p today has the same meaning.
     void Replace(std::string_view key, const std::string& former, const std::string& today)
     {
@@ -331,6 +339,20 @@ MigrateFromRelease11(Migration& migration)
 void
 MigrateFromFormat1(Migration& migration)
 {
+    if (migration.HasValue("mqtt.persistence", "true"))
+    {
+        migration.AddKey("mqtt.timedSaves", "false");
+    }
+    if (migration.HasValue("mqtt.webSocket", "true") &&
+        migration.HasValue("mqtt.deviations", "true"))
+    {
+        migration.AddKey("mqtt.webSocketStall", "0s");
+    }
+    if (migration.HasValue("mqtt.rateLimit.profile", "aws-iot-core"))
+    {
+        migration.AddKey("mqtt.rateLimit", "{}");
+        migration.AddKey("mqtt.rateLimit.storedMessages", "0");
+    }
     migration.Replace("mqtt.profile", "none", "mosquitto");
     migration.AddKey("mqtt.brokerChoice", "round-robin");
     migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");

@@ -82,6 +82,7 @@ WatchBrokerWaits(WaitRecorder& waits,
             return broker->GetRateLimitTotals(delay);
         });
     };
+    watch("throttle", "mqtt.rateLimit.storedMessages", &MqttBrokerTotals::stored);
     watchLimit("mqtt.rateLimit.publishes", MqttRestriction::PUBLISH_DELAYED);
     watchLimit("mqtt.rateLimit.deliveries", MqttRestriction::DELIVERY_DELAYED);
     watchLimit("mqtt.rateLimit.bytesIn", MqttRestriction::BYTES_IN_DELAYED);

@@ -155,6 +155,8 @@ DescribeMqtt()
         Attribute("mqtt.autosaveInterval", "MqttBroker", "AutosaveInterval")
             .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer().Needs(savesByTime)
             .RelievedByChange("", "1s").TriedFor(forgotten),
+        Attribute("mqtt.timedSaves", "MqttBroker", "TimedSaves").Optional()
+            .OnlyWith({{"mqtt.persistence", "true"}}).AsTimer(),
         Attribute("mqtt.maxPacketSize", "MqttBroker", "MaxPacketSize").InBytes()
             .RelievedBy(Relief::DOUBLING).AsLimit(),
         Own("mqtt.maxKeepAlive", Form::TIME, "",
@@ -260,6 +262,8 @@ DescribeMqtt()
             .AsSetting("rate limit").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.deliveries", "MqttRateLimits", "Deliveries").Optional()
             .AsSetting("limit of deliveries").RelievedBy(Relief::DOUBLING).AsLimit(),
+        Attribute("mqtt.rateLimit.storedMessages", "MqttRateLimits", "StoredMessages").Optional()
+            .AsSetting("limit of stored messages", IfFaults).RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.bytesIn", "MqttRateLimits", "BytesIn").InBytes().Optional()
             .AsSetting("limit of inbound bytes").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.rateLimit.bytesOut", "MqttRateLimits", "BytesOut").InBytes().Optional()
@@ -313,6 +317,8 @@ DescribeMqtt()
             "Whether simulated MQTT clients and bridges connect through WebSocket (RFC 6455): ws "
             "over TCP, or wss if network.transport is tls. The HTTP upgrade adds one round trip to "
             "each connection, and a frame header adds 2 to 14 bytes to each packet."),
+        Attribute("mqtt.webSocketStall", "MqttBroker", "WebSocketStall").Optional()
+            .OnlyWith({{"mqtt.webSocket", "true"}}).AsTimer(),
         Attribute("mqtt.qos", "MtpExperiment", "Qos").Needs(generalQos)
             .RelievedByChange("0", "1")
             .TriedFor({"broker-down", "link-down", "publisher-not-connected", "connection-lost"}),

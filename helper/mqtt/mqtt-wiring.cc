@@ -52,6 +52,10 @@ WireBroker(MqttBroker& broker, const MqttNetwork::Environment& environment)
 {
     broker.SetTransport(environment.transport);
     broker.SetStrand(environment.strand);
+    if (environment.machine.disk)
+    {
+        broker.SetDisk(environment.machine.disk);
+    }
     broker.SetCosts(GetExcessCost(environment.crypto, CryptoOperation::SOCKET_READ),
                     GetExcessCost(environment.crypto, CryptoOperation::SOCKET_WRITE));
     if (environment.transport->IsSecure())

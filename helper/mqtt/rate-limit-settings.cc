@@ -33,6 +33,7 @@ RateLimitSettings::Read(const ScenarioPoint& point)
         const auto figures = root.Get("rateLimit");
         figures.CheckKeys({"publishes",
                            "deliveries",
+                           "storedMessages",
                            "bytesIn",
                            "bytesOut",
                            "connects",

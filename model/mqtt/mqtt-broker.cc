@@ -19,11 +19,13 @@
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-throttle.h"
 #include "ns3/mqtt-topic-levels.h"
+#include "ns3/mqtt-websocket-stall.h"
 #include "ns3/pointer.h"
 #include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
+#include "ns3/websocket-transport.h"
 
 #include <algorithm>
 #include <utility>
@@ -270,6 +272,21 @@ MqttBroker::GetTypeId()
                           TimeValue(Seconds(1800)),
                           MakeTimeAccessor(&MqttBroker::m_autosaveInterval),
                           MakeTimeChecker(Time(0)))
+            .AddAttribute("TimedSaves",
+                          "Whether a broker with mqtt.persistence takes time to save and to load "
+                          "its state. Like mosquitto, it serves no client meanwhile. With the "
+                          "default disk, a save takes 0.44 ms, and 4 ms for each megabyte.",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&MqttBroker::m_timedSaves),
+                          MakeBooleanChecker())
+            .AddAttribute("WebSocketStall",
+                          "With mqtt.deviations, mosquitto 2.0.11 writes each further 4 KB of a "
+                          "packet to a WebSocket client only when it next reads from any client, "
+                          "or after this time. 0: it does not wait. Source: measured with Debian "
+                          "12's build.",
+                          TimeValue(MilliSeconds(100)),
+                          MakeTimeAccessor(&MqttBroker::m_webSocketStall),
+                          MakeTimeChecker(Time(0)))
             .AddTraceSource("Received",
                             "A PUBLISH has been read, its cost paid.",
                             MakeTraceSourceAccessor(&MqttBroker::m_receivedTrace),
@@ -347,6 +364,7 @@ MqttBroker::MqttBroker()
                        }
                    })
 {
+    SetDisk(CreateObject<Disk>());
 }
 
 void
@@ -365,6 +383,18 @@ void
 MqttBroker::SetStrand(Ptr<Strand> strand)
 {
     m_strand = std::move(strand);
+}
+
+void
+MqttBroker::SetDisk(Ptr<Disk> disk)
+{
+    m_disk = CreateObject<DiskAccount>(std::move(disk));
+}
+
+Ptr<DiskAccount>
+MqttBroker::GetDisk() const
+{
+    return TakesTimeToSave() ? m_disk : nullptr;
 }
 
 void
@@ -440,18 +470,20 @@ MqttBroker::Crash()
 void
 MqttBroker::Shutdown(const std::function<void()>& exited)
 {
-    if (m_isStarted && !m_hasCrashed)
+    const auto exit = [this, exited] {
+        Exit(true);
+        exited();
+    };
+    if (!m_isStarted || m_hasCrashed)
     {
-        m_sessions.PublishWills();
-        m_dispatcher.Flush();
-        if (m_persistence)
-        {
-            Save();
-        }
-        m_closing.clear();
+        exit();
+        return;
     }
-    Exit(true);
-    exited();
+    m_sessions.PublishWills();
+    m_dispatcher.Flush();
+    m_closing.clear();
+    m_saveEvent.Cancel();
+    m_persistence ? Save(exit) : exit();
 }
 
 void
@@ -534,6 +566,7 @@ void
 MqttBroker::EraseDatabase()
 {
     m_database = {};
+    m_saving.reset();
 }
 
 Time
@@ -599,7 +632,8 @@ MqttBroker::DoDispose()
 {
     m_sysEvent.Cancel();
     m_saveEvent.Cancel();
-    m_database = {};
+    ++m_epoch;
+    EraseDatabase();
     m_connections.ForEach([](const MqttConnection& connection) {
         connection.channel->SetReceivedCallback(nullptr);
         connection.channel->SetClosedCallback(nullptr);
@@ -609,7 +643,9 @@ MqttBroker::DoDispose()
     m_sessions.Clear();
     m_transport = nullptr;
     m_listeners.clear();
+    m_stall = nullptr;
     m_strand = nullptr;
+    m_disk = nullptr;
     m_access = nullptr;
     m_rateLimits = nullptr;
     m_closing.clear();
@@ -653,6 +689,10 @@ MqttBroker::StartApplication()
     }
     m_sessions.SetLimits(limits);
     m_looksEach = release->Has(MosquittoRelease::ENDS_SILENCE_IN_TIME) ? Time(0) : Seconds(LOOK_SECONDS);
+    if (release->IsDebians() && m_webSocketStall.IsStrictlyPositive())
+    {
+        m_stall = std::make_shared<MqttWebSocketStall>(m_webSocketStall);
+    }
     m_costs.packet = m_packetCost;
     m_costs.delivery = m_deliveryCost;
     m_costs.connect = m_connectCost;
@@ -687,16 +727,40 @@ MqttBroker::StopApplication()
 void
 MqttBroker::Launch()
 {
-    IOT_LOG_INFO(MqttBroker, "listening on port " << m_port);
     m_started = GetNow();
     m_database.Load(m_sessions, m_dispatcher.GetRouter());
+    if (!TakesTimeToSave() || m_database.GetSize() == 0)
+    {
+        Listen();
+        return;
+    }
+    m_dispatcher.SetPaused(true);
+    const auto listen = WhileCurrent([this] {
+        Listen();
+        m_dispatcher.SetPaused(false);
+        m_dispatcher.Pump();
+    });
+    m_disk->Read(m_database.GetSize(), WhileCurrent([this, listen] {
+        m_strand->Submit(m_database.GetLoadCost(), listen);
+    }));
+}
+
+void
+MqttBroker::Listen()
+{
+    IOT_LOG_INFO(MqttBroker, "listening on port " << m_port);
     PlanSave();
     const auto framing = std::make_shared<MqttFraming>();
-    const auto accept = [this](Ptr<MessageChannel> channel) { Accept(channel); };
-    m_transport->Listen(GetNode(), m_port, framing, accept);
+    const auto listen = [&](const Ptr<Transport>& transport, uint16_t port) {
+        const bool stalls = m_stall && DynamicCast<WebSocketTransport>(transport);
+        transport->Listen(GetNode(), port, framing, [this, stalls](Ptr<MessageChannel> channel) {
+            Accept(stalls ? m_stall->Wrap(channel) : channel);
+        });
+    };
+    listen(m_transport, m_port);
     for (const auto& [port, transport] : m_listeners)
     {
-        transport->Listen(GetNode(), port, framing, accept);
+        listen(transport, port);
     }
 }
 
@@ -712,6 +776,9 @@ MqttBroker::Halt()
     }
     m_sysEvent.Cancel();
     m_saveEvent.Cancel();
+    ++m_epoch;
+    m_saving.reset();
+    m_dispatcher.SetPaused(false);
     m_sessions.CancelEvents();
     m_connections.ForEach([](const MqttConnection& connection) {
         connection.channel->SetReceivedCallback(nullptr);
@@ -728,18 +795,53 @@ MqttBroker::PlanSave()
     {
         // Measured: mosquitto 2.0.11 with an autosave_interval of 3 saves every 4 s.
         m_saveEvent = Simulator::Schedule(m_autosaveInterval + Seconds(1), [this] {
-            Save();
-            PlanSave();
+            Save([this] { PlanSave(); });
         });
     }
 }
 
 void
-MqttBroker::Save()
+MqttBroker::Save(const std::function<void()>& then)
 {
-    m_database.Save(m_sessions, m_dispatcher.GetRouter());
-    IOT_LOG_DEBUG(MqttBroker, "saved its state to disk");
-    m_savedTrace();
+    ++m_epoch;
+    m_saving.emplace().Save(m_sessions, m_dispatcher.GetRouter());
+    const auto finish = [this, then] {
+        m_database = std::exchange(m_saving, std::nullopt).value_or(MqttDatabase());
+        IOT_LOG_DEBUG(MqttBroker, "saved its state to disk");
+        m_savedTrace();
+        then();
+    };
+    if (!TakesTimeToSave())
+    {
+        finish();
+        return;
+    }
+    m_dispatcher.SetPaused(true);
+    const auto resume = WhileCurrent([this, finish] {
+        m_dispatcher.SetPaused(false);
+        finish();
+        m_dispatcher.Pump();
+    });
+    const auto sync = WhileCurrent(
+        [this, bytes = m_saving->GetSize(), resume] { m_disk->WriteAndSync(bytes, resume); });
+    m_strand->Submit(m_saving->GetSaveCost(), sync);
+}
+
+bool
+MqttBroker::TakesTimeToSave() const
+{
+    return m_persistence && m_timedSaves && m_strand;
+}
+
+std::function<void()>
+MqttBroker::WhileCurrent(std::function<void()> task)
+{
+    return [this, epoch = m_epoch, task = std::move(task)] {
+        if (epoch == m_epoch)
+        {
+            task();
+        }
+    };
 }
 
 void
@@ -750,10 +852,15 @@ MqttBroker::SaveAfterChanges(MqttSlotId from)
     {
         return;
     }
+    // mosquitto counts the changes once in each round, so a busy broker saves several at once.
+    if (TakesTimeToSave() && !m_dispatcher.IsRoundOver(connection->loop))
+    {
+        return;
+    }
     m_dispatcher.AfterDeliveries(*connection, std::make_shared<MqttMessage>(), [this] {
-        if (m_sessions.TakeChanges(m_limits.options.autosaveChanges))
+        if (!m_saving && m_sessions.TakeChanges(m_limits.options.autosaveChanges))
         {
-            Save();
+            Save([] {});
         }
     });
 }
@@ -990,11 +1097,36 @@ MqttBroker::Resume(MqttConnection& connection)
         const std::size_t held = connection.session->incoming.size();
         connection.unreleased = std::min<std::size_t>(held, m_limits.receiveMaximum);
     }
+    if (connection.throttle && m_rateLimits->storedMessages > 0)
+    {
+        connection.session->outbox.HoldStored();
+    }
     for (const uint16_t packetId : m_dispatcher.Resume(connection))
     {
         Transmit(connection, MqttPubrel{packetId});
     }
     m_dispatcher.SendBacklog(connection);
+    SendStored(connection.id);
+}
+
+void
+MqttBroker::SendStored(MqttSlotId to)
+{
+    const MqttConnection* connection = m_connections.Find(to);
+    if (!connection || !connection->throttle || !connection->session ||
+        !connection->session->outbox.HasStored())
+    {
+        return;
+    }
+    if (connection->throttle->AdmitStored())
+    {
+        m_dispatcher.SendStored(*connection);
+    }
+    constexpr double LONGEST = 1e8; // [s] so that the interval fits a Time
+    Simulator::Schedule(Seconds(std::min(1 / m_rateLimits->storedMessages, LONGEST)), [this, to] {
+        SendStored(to);
+        m_dispatcher.Pump();
+    });
 }
 
 bool
@@ -1055,6 +1187,10 @@ MqttBroker::End(MqttConnection& connection, MqttSessionEnd end, MqttReasonCode r
     {
         session->connection = nullptr;
         session->outbox.SetHolding(false);
+        while (session->outbox.HasStored()) // they count toward the queue's limits again
+        {
+            session->outbox.ReleaseStored();
+        }
         --m_connected;
         if (end == MqttSessionEnd::STOPPED)
         {

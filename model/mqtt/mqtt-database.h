@@ -10,6 +10,7 @@
 #include "ns3/mqtt-router.h"
 #include "ns3/mqtt-sessions.h"
 
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
@@ -28,8 +29,7 @@ namespace iotledger
  * It also holds the retained messages. It has no wills, shared subscriptions or $SYS topics.
  *
  * Source: mosquitto, src/persist_write.c; mosquitto 2.0.11, killed by SIGKILL and started again.
- * Left out: the time that saving and loading take. Saving keeps no clock for a session's expiry,
- * which begins anew at loading.
+ * Saving keeps no clock for a session's expiry, which begins again at loading.
  */
 class MqttDatabase
 {
@@ -40,6 +40,12 @@ class MqttDatabase
     /// Adds the content to @p sessions and @p router, which are empty.
     void Load(MqttSessions& sessions, MqttRouter& router) const;
 
+    /// @return [B] of the file, which has each message once for all its recipients; 0: no file.
+    uint64_t GetSize() const;
+
+    Time GetSaveCost() const; //!< @return the CPU time to write the file, without the disk's time
+    Time GetLoadCost() const; //!< @return the CPU time to read it, likewise
+
   private:
     struct Client
     {
@@ -49,6 +55,8 @@ class MqttDatabase
 
     std::vector<Client> m_clients;
     std::vector<MqttMessagePtr> m_retained;
+    uint64_t m_size{0};    //!< [B]
+    uint64_t m_records{0}; //!< sessions, subscriptions and messages in the file
 };
 
 } // namespace iotledger

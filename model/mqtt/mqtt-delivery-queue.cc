@@ -177,6 +177,20 @@ MqttDeliveryQueue::AddWaiting(const MqttConnection& to)
 }
 
 void
+MqttDeliveryQueue::AddStored(const MqttConnection& to)
+{
+    MqttDelivery& delivery = to.session->outbox.ReleaseStored();
+    if (delivery.offered > 0 && delivery.offered < to.accepted)
+    {
+        m_totals.offline.Add(to.accepted - delivery.offered);
+    }
+    delivery.offered = DirectSimulator::GetSteps();
+    m_totals.stored.Add(delivery.offered - to.accepted);
+    to.session->outbox.Flush();
+    AddWaiting(to);
+}
+
+void
 MqttDeliveryQueue::Clear()
 {
     m_current = nullptr;
@@ -318,7 +332,8 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
     using Verdict = MqttOutbox::Verdict;
     const auto& limits = m_sessions.GetLimits();
     MqttConnection* connection = FindReceiver(recipient.session);
-    if (connection && connection->throttle && !connection->throttle->AdmitDelivery())
+    if (connection ? connection->throttle && !connection->throttle->AdmitDelivery()
+                   : !AdmitOffline(session, recipient.qos))
     {
         MqttCopy::Report(recipient.copy, MqttCopy::Step::LIMITED);
         return false;
@@ -378,6 +393,27 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
         CountWait(session, 0);
     }
     return verdict == Verdict::SEND;
+}
+
+bool
+MqttDeliveryQueue::AdmitOffline(MqttSession& session, uint8_t qos) const
+{
+    const auto& limit = m_sessions.GetLimits().offlineDeliveries;
+    if (!limit || session.bridge || session.outbox.MissesOffline(qos))
+    {
+        return true;
+    }
+    auto& bucket = session.offlineDeliveries.Edit();
+    if (!bucket)
+    {
+        bucket = limit;
+    }
+    if (bucket->Take(GetNow()))
+    {
+        return true;
+    }
+    m_handlers.limited(session.clientId);
+    return false;
 }
 
 void

@@ -74,6 +74,7 @@ struct MqttBrokerTotals
     std::map<MqttWindow, MqttWindowTotals> windows{};
     Time deliveryCosts{}; //!< of all deliveries, at a speed of 1
     Time checkCosts{};    //!< their part that went into the check for duplicates
+    QueueTotals stored{}; //!< deliveries after a reconnect, for the limit on stored messages
 };
 
 /**
@@ -98,6 +99,8 @@ class MqttDeliveryQueue
         /// MqttSharedGroups::ChooseAgain @return whether one gets it
         std::function<bool(const MqttMessagePtr&, MqttSlotId group, std::optional<uint32_t> keeper)>
             handOver;
+        /// A message for a client that is away is above MqttServerLimits::offlineDeliveries.
+        std::function<void(const std::string& clientId)> limited{};
     };
 
     MqttDeliveryQueue(const MqttSessions& sessions, Handlers handlers);
@@ -112,6 +115,7 @@ class MqttDeliveryQueue
     void Add(MqttSlotId session, MqttDelivery delivery);
 
     void AddWaiting(const MqttConnection& to); //!< adds the messages of its session that may go now
+    void AddStored(const MqttConnection& to); //!< does so after MqttOutbox::ReleaseStored
 
     void Clear();
 
@@ -156,6 +160,8 @@ class MqttDeliveryQueue
     bool Prepare(FanOut& fanOut, MqttRecipient& recipient);
     /// Offers a new message to its session. @return whether it is sent now
     bool Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& session);
+    /// @return false if the rate limit drops a message for a client that is away.
+    bool AdmitOffline(MqttSession& session, uint8_t qos) const;
     void Drop(const MqttSession& session, const MqttMessage& message) const;
     void CountWait(const MqttSession& session, int64_t steps); //!< of a delivery, for the window
     bool HandOver(const FanOut& fanOut, const MqttRecipient& recipient) const;

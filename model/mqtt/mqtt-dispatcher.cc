@@ -70,6 +70,21 @@ MqttDispatcher::Flush()
 }
 
 void
+MqttDispatcher::SetPaused(bool isPaused)
+{
+    for (const auto& loop : m_loops)
+    {
+        loop->SetPaused(isPaused);
+    }
+}
+
+bool
+MqttDispatcher::IsRoundOver(uint32_t loop) const
+{
+    return m_loops[loop]->IsRoundOver();
+}
+
+void
 MqttDispatcher::Dispose()
 {
     for (const auto& loop : m_loops)
@@ -197,6 +212,12 @@ MqttDispatcher::SendBacklog(const MqttConnection& to)
 }
 
 void
+MqttDispatcher::SendStored(const MqttConnection& to)
+{
+    m_loops[to.loop]->GetDeliveries().AddStored(to);
+}
+
+void
 MqttDispatcher::Leave(MqttSession& session)
 {
     HandOver(session, session.id.slot);
@@ -257,6 +278,9 @@ MqttDispatcher::AddLoop()
     MqttDeliveryQueue::Handlers queue;
     queue.dropped = [this](const std::string& clientId, const MqttMessage& message) {
         Drop(clientId, message);
+    };
+    queue.limited = [this](const std::string& clientId) {
+        m_broker.restricted(clientId, MqttRestriction::DELIVERY_DROPPED, "");
     };
     queue.handOver =
         [this](const MqttMessagePtr& message, MqttSlotId group, std::optional<uint32_t> keeper) {
@@ -339,6 +363,7 @@ MqttDispatcher::GetTotals() const
         sums.fanOut += totals.fanOut;
         sums.outbox += totals.outbox;
         sums.offline += totals.offline;
+        sums.stored += totals.stored;
         sums.deliveryCosts += totals.deliveryCosts;
         sums.checkCosts += totals.checkCosts;
         for (const auto& [window, ofWindow] : totals.windows)

@@ -70,6 +70,9 @@ class MqttDispatcher
     void Dispose(); //!< does so, and lets go of strands and plug-ins
     void Flush();   //!< forgets the packets, and makes the deliveries now and at no cost
 
+    void SetPaused(bool isPaused);         //!< of all event loops; Pump has them go on
+    bool IsRoundOver(uint32_t loop) const; //!< see MqttEventLoop
+
     Time GetWait() const; //!< @return the longest MqttEventLoop::GetWait
 
     MqttBrokerTotals GetTotals() const; //!< @return the sums over its loops
@@ -107,6 +110,7 @@ class MqttDispatcher
     std::vector<uint16_t> Resume(const MqttConnection& to);
     void SendNext(const MqttConnection& to);    //!< sends waiting messages that may go now
     void SendBacklog(const MqttConnection& to); //!< the same, for a connection that has just begun
+    void SendStored(const MqttConnection& to);  //!< see MqttDeliveryQueue::AddStored
 
     // With RedispatchShared, messages of shared subscriptions go to another member (4.8.2).
     void Leave(MqttSession& session); //!< hands over those of a client that has gone

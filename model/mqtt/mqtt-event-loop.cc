@@ -68,9 +68,25 @@ MqttEventLoop::GetWait() const
 void
 MqttEventLoop::Pump()
 {
-    while (m_task == Task::NONE && (StartDelivery() || StartRead()))
+    while (m_task == Task::NONE && !m_isPaused &&
+           (StartDelivery() || (!m_isPaused && StartRead())))
     {
     }
+}
+
+void
+MqttEventLoop::SetPaused(bool isPaused)
+{
+    if (std::exchange(m_isPaused, isPaused) && !isPaused)
+    {
+        m_resumed = DirectSimulator::GetSteps();
+    }
+}
+
+bool
+MqttEventLoop::IsRoundOver() const
+{
+    return m_round == 0;
 }
 
 void
@@ -79,6 +95,7 @@ MqttEventLoop::Clear()
     m_inbox.clear();
     m_waiting.clear();
     m_behind.clear();
+    m_round = 0;
     m_deliveries.Clear();
     m_task = Task::NONE;
     ++m_clearings;
@@ -130,11 +147,13 @@ MqttEventLoop::StartRead()
     {
         return false;
     }
+    m_round = (m_round > 0 ? m_round : m_inbox.size()) - 1;
     if (auto* causes = CauseObserver::Get())
     {
         const Inbound& next = m_inbox.front();
         causes->Dequeue({this, next.from.slot, next.arrived.GetTimeStep()},
-                        "wait to be read by the broker");
+                        next.arrived.GetTimeStep() < m_resumed ? "wait for the broker's save"
+                                                               : "wait to be read by the broker");
     }
     const int64_t arrived = m_inbox.front().arrived.GetTimeStep();
     const int64_t wait = m_inbox.front().closed ? 0 : DirectSimulator::GetSteps() - arrived;

@@ -69,6 +69,13 @@ class MqttEventLoop
     /// Starts the next task if none is under way; call it after adding deliveries.
     void Pump();
 
+    /// While it is paused for a save, it finishes the task under way and starts no other.
+    void SetPaused(bool isPaused);
+
+    /// @return whether it has read a packet of each connection that had one when the round began.
+    /// A round is one call of epoll_wait in mosquitto.
+    bool IsRoundOver() const;
+
     void Clear(); //!< forgets all packets and deliveries, and the task under way
     void Flush(); //!< forgets all packets, and makes all deliveries now and at no cost
 
@@ -96,6 +103,9 @@ class MqttEventLoop
     std::vector<uint32_t> m_waiting; //!< number of packets in both, by slot
     MqttDeliveryQueue m_deliveries;
     Task m_task{Task::NONE}; //!< under way
+    std::size_t m_round{0};  //!< packets that are left of this round
+    bool m_isPaused{false};
+    int64_t m_resumed{0};    //!< [steps of Time] when the last pause ended
     uint32_t m_clearings{0}; //!< calls of Clear; a task from before the last one does nothing
 };
 

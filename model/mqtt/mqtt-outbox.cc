@@ -410,6 +410,81 @@ MqttOutbox::PutBack()
     }
 }
 
+void
+MqttOutbox::HoldStored()
+{
+    if (!m_kept.IsEdited())
+    {
+        return;
+    }
+    Kept& kept = m_kept.Edit();
+    for (auto& message : std::exchange(kept.inFlight, {}))
+    {
+        if (message.isReleased)
+        {
+            kept.inFlight.push_back(std::move(message));
+            continue;
+        }
+        Leave(message.delivery);
+        message.delivery.dup = true; // [MQTT-3.3.1-1]
+        kept.stored.push_back(std::move(message.delivery));
+    }
+    for (auto& message : std::exchange(kept.admitted, {}))
+    {
+        if (message.delivery.qos > 0)
+        {
+            Leave(message.delivery);
+        }
+        kept.stored.push_back(std::move(message.delivery));
+    }
+    while (!kept.queue.empty())
+    {
+        kept.stored.push_back(TakeFromQueue(kept.queue.begin()));
+    }
+    kept.stored.sort([](const MqttDelivery& one, const MqttDelivery& other) {
+        return one.message->received < other.message->received;
+    });
+    kept.admittedQos0Bytes = 0;
+    kept.due = 0;
+    kept.usedQuota = std::min(kept.usedQuota, kept.inFlight.size());
+}
+
+bool
+MqttOutbox::HasStored() const
+{
+    return !m_kept->stored.empty();
+}
+
+MqttDelivery&
+MqttOutbox::ReleaseStored()
+{
+    Kept& kept = m_kept.Edit();
+    PutInQueue(kept.queue.empty() ? 0 : kept.queue.rbegin()->first + 1,
+               std::move(kept.stored.front()));
+    kept.stored.pop_front();
+    return kept.queue.rbegin()->second;
+}
+
+void
+MqttOutbox::ForEach(const std::function<void(const MqttMessagePtr&)>& visit) const
+{
+    for (const auto* messages : {&m_kept->inFlight, &m_kept->admitted})
+    {
+        for (const auto& message : *messages)
+        {
+            visit(message.delivery.message);
+        }
+    }
+    for (const auto& delivery : m_kept->stored)
+    {
+        visit(delivery.message);
+    }
+    for (const auto& [place, delivery] : m_kept->queue)
+    {
+        visit(delivery.message);
+    }
+}
+
 std::size_t
 MqttOutbox::GetInFlight() const
 {
@@ -444,6 +519,11 @@ MqttOutbox::GetHeld(Time now) const
         return {};
     }
     MqttHeld held = GetQueued(now);
+    for (const auto& delivery : m_kept->stored)
+    {
+        ++held.messages;
+        held.bytes += GetPayloadSize(delivery);
+    }
     for (const auto& message : m_kept->admitted)
     {
         ++held.messages;

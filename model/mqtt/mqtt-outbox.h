@@ -133,6 +133,16 @@ class MqttOutbox
 
     std::vector<Retry> TakeRetries(); //!< in order; at most Receive Maximum messages, others wait
 
+    /// Sets aside all messages that the client has not acknowledged, so that new ones pass them.
+    /// Call it before TakeRetries.
+    void HoldStored();
+    bool HasStored() const;
+
+    /// Queues the oldest message of HoldStored. @return it, valid until the next call
+    MqttDelivery& ReleaseStored();
+
+    void ForEach(const std::function<void(const MqttMessagePtr&)>& visit) const; //!< message
+
     std::size_t GetInFlight() const;
     std::size_t GetQueueLength() const;
     Time GetWait(Time now) const;       //!< @return the age of the first message that waits
@@ -164,6 +174,7 @@ class MqttOutbox
         std::size_t due{0};           //!< of these, how many Next returns
         MqttHeld flying;              //!< of QoS 1 and 2: in flight or admitted
         std::size_t usedQuota{0};     //!< of the window
+        std::list<MqttDelivery> stored; //!< see HoldStored; the oldest first
     };
 
     std::size_t GetWindow() const; //!< how many messages may be in flight

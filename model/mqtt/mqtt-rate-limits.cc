@@ -82,6 +82,15 @@ MqttRateLimits::GetTypeId()
                           DoubleValue(0),
                           MakeDoubleAccessor(&MqttRateLimits::deliveries),
                           MakeDoubleChecker<double>(0, HIGHEST))
+            .AddAttribute("StoredMessages",
+                          "Maximum number of stored messages per second that the broker sends to "
+                          "a client that has resumed its session. New messages do not wait behind "
+                          "them. With this limit, a message also counts toward "
+                          "mqtt.rateLimit.deliveries when it is stored and when it is sent, as at "
+                          "AWS IoT Core. 0: no limit.",
+                          DoubleValue(0),
+                          MakeDoubleAccessor(&MqttRateLimits::storedMessages),
+                          MakeDoubleChecker<double>(0, HIGHEST))
             .AddAttribute("BytesIn",
                           "Maximum bytes per second of MQTT packets that the broker reads from "
                           "each connection [B]. Additional packets are delayed. 0: no limit.",
@@ -160,8 +169,8 @@ MqttRateLimits::GetTypeId()
 bool
 MqttRateLimits::IsEmpty() const
 {
-    const bool hasRate =
-        publishes > 0 || deliveries > 0 || bytesIn > 0 || bytesOut > 0 || connects > 0;
+    const bool hasRate = publishes > 0 || deliveries > 0 || storedMessages > 0 || bytesIn > 0 ||
+                         bytesOut > 0 || connects > 0;
     const bool hasTime = !(minKeepAlive + maxKeepAlive + sessionExpiry).IsZero();
     return !hasRate && !hasTime && maxQos == 2 && maxPayload == 0 && inFlight == 0;
 }
@@ -182,6 +191,10 @@ MqttRateLimits::Restrict(MqttServerLimits& limits) const
         limits.receiveMaximum = inFlight;
         limits.outbox.inFlight = inFlight;
         limits.outbox.keepsWindow = true;
+    }
+    if (storedMessages > 0 && deliveries > 0 && action == "drop")
+    {
+        limits.offlineDeliveries = TokenBucket(deliveries, burst);
     }
     if (!sessionExpiry.IsZero())
     {

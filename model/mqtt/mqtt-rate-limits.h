@@ -69,13 +69,14 @@ class MqttRateLimits : public Object
   public:
     static TypeId GetTypeId();
 
-    double publishes;   //!< [1/s] from a client
-    double deliveries;  //!< [1/s] to a client
-    uint32_t bytesIn;   //!< [B/s] from a client
-    uint32_t bytesOut;  //!< [B/s] to a client
-    double connects;    //!< [1/s] of a client id
-    Time burst;         //!< of all buckets
-    std::string action; //!< drop or delay
+    double publishes;      //!< [1/s] from a client
+    double deliveries;     //!< [1/s] to a client
+    double storedMessages; //!< [1/s] to a client that has come back
+    uint32_t bytesIn;      //!< [B/s] from a client
+    uint32_t bytesOut;     //!< [B/s] to a client
+    double connects;       //!< [1/s] of a client id
+    Time burst;            //!< of all buckets
+    std::string action;    //!< drop or delay
 
     uint8_t maxQos;
     uint32_t maxPayload; //!< [B]

@@ -10,8 +10,10 @@
 #include "ns3/mosquitto-release.h"
 #include "ns3/mqtt-broker-options.h"
 #include "ns3/mqtt-outbox.h"
+#include "ns3/mqtt-rate-limits.h"
 
 #include <cstdint>
+#include <optional>
 
 namespace ns3
 {
@@ -45,6 +47,9 @@ struct MqttServerLimits
 
     MosquittoRelease release{};
     MqttOptionValues options{};
+
+    /// Each session has a copy of it, which limits the messages that it stores for its client.
+    std::optional<TokenBucket> offlineDeliveries{};
 };
 
 /// What a server's access control, keep-alive limit or rate limits have done to a client.

@@ -65,6 +65,12 @@ MqttThrottle::AdmitDelivery()
     return false;
 }
 
+bool
+MqttThrottle::AdmitStored()
+{
+    return !m_drops || m_out.messages.Take(GetNow());
+}
+
 Time
 MqttThrottle::GetWait() const
 {

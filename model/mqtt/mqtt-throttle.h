@@ -49,6 +49,7 @@ class MqttThrottle : public LayeredChannel
     bool AdmitPublish(Time arrived);
 
     bool AdmitDelivery(); //!< @return false if a PUBLISH to the client is to be dropped
+    bool AdmitStored();   //!< @return false if a stored message has to wait for the next turn
     Time GetWait() const; //!< @return of the oldest delayed packet
 
     Time GetBusyTime() const; //!< @return of its busiest TokenBucket

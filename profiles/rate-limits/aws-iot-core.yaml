@@ -5,15 +5,14 @@
 #          docs.aws.amazon.com/general/latest/gr/iot-core.html. It does not say whether the two directions of a
 #          connection share one allowance. Here each has its own.
 # [protocol] The same page, table "Protocol Limits".
-# Persistent sessions differ from AWS in two ways. AWS counts messages for an offline session toward `deliveries`, and
-# after a reconnect it sends at most 10 stored messages per second (Developer Guide, "MQTT", persistent sessions).
-# The simulated broker does neither, so a subscriber catches up sooner and loses less.
+# [sessions] AWS IoT Developer Guide, "MQTT", "Message traffic after reconnection to a persistent session".
 # A published measurement shows larger bursts than the quotas promise; see doc/rate-limits.rst.
 name: aws-iot-core
 description: "AWS IoT Core: the documented quotas of a connection"
 rateLimit:
   publishes: { value: 100, source: "[limits]: Publish requests per second per connection, inbound" }
   deliveries: { value: 100, source: "[limits]: Publish requests per second per connection, outbound" }
+  storedMessages: { value: 10, source: "[sessions]: stored messages are sent along with the current traffic" }
   action: { value: drop, source: "[limits]: publish requests above the limit are discarded" }
   bytesIn: { value: 512KB, source: "[limits]: Throughput per second per connection, 512 KiB; more is delayed" }
   bytesOut: { value: 512KB, source: "[limits]: the same limit, which applies to data received or sent" }
@@ -28,6 +27,6 @@ rateLimit:
 measured:
   setup: the quotas that AWS documents
   estimated: true
-  note: In one published test, the real service tolerated larger bursts. Persistent sessions catch up too fast.
+  note: In one published test, the real service tolerated larger bursts.
   source: doc/rate-limits.rst
   error: { of: deliveries in a burst, values: 5, ratios: [0.28, 1] }
