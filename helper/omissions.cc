@@ -51,13 +51,6 @@ class LazyNetwork
 void
 CheckMqtt(const ScenarioPoint& point, const OfferedLoad& load, OmissionList& omissions)
 {
-    if (!point.GetFlag("mqtt.noDelay") && point.FindText("network.tcp.quickAck") != "true")
-    {
-        omissions.Add(point,
-                      "mqtt.noDelay",
-                      "Linux's quick acknowledgements, without network.tcp.quickAck. Small "
-                      "messages take up to 40 ms too long");
-    }
     // Whether the payloads of other sections pass the broker, only a run tells.
     const auto getsLargeMessages = [](const auto& nodes) {
         return nodes.first.starts_with("traffic.subscribers") &&
@@ -175,12 +168,6 @@ CheckProtocols(const ScenarioPoint& point, OmissionList& omissions)
         omissions.Add(point,
                       hasMlDsa ? "network.tls.certificate" : "crypto.keyType",
                       "ML-DSA outside TLS. Ledgers and digests still sign with ECDSA");
-    }
-    if (point.Has("guestMqtt") && point.GetCount("mqtt.listenBacklog") > 0)
-    {
-        omissions.Add(point,
-                      "mqtt.listenBacklog",
-                      "a listen backlog for real clients. Only simulated clients wait in it");
     }
 }
 

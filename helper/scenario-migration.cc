@@ -153,6 +153,23 @@ class Migration
         return isFound;
     }
 
+    /// For a key whose default has changed, and that some releases did not store.
+    void KeepOrAddDefault(std::string_view key, const std::string& former)
+    {
+        AddKey(key, former);
+        KeepDefault(key, former);
+    }
+
+    /// @return whether a key has a value that passes @p test, also at some point of the sweep.
+    bool HasValue(std::string_view key, const std::function<bool(const std::string& text)>& test)
+    {
+        bool has = false;
+        VisitValues(key, [&](ScenarioValue& value) {
+            has = has || (value.IsScalar() && test(value.text));
+        });
+        return has;
+    }
+
     /// For a value that is refused today: @p today has the same meaning.
     void Replace(std::string_view key, const std::string& former, const std::string& today)
     {
@@ -335,6 +352,42 @@ MigrateFromRelease11(Migration& migration)
     migration.LeaveDefaultsToPoints();
 }
 
+/// Keeps the sockets and the timing of connections that format 1 had.
+void
+KeepConnectionDefaults(Migration& migration)
+{
+    const auto isTrue = [](const std::string& text) { return text == "true"; };
+    const auto isNotZero = [](const std::string& text) { return text != "0"; };
+    const bool isImported = migration.HasValue("mqtt.config", [](const auto&) { return true; });
+    const bool hasWebSocket = migration.HasValue("mqtt.webSocket", isTrue);
+    migration.KeepDefault("mqtt.noDelay", "true");
+    migration.KeepDefault("mqtt.listenBacklog", "0");
+    if (!isImported) // a mosquitto.conf implied today's defaults
+    {
+        migration.AddKey("mqtt.noDelay", "true");
+        migration.AddKey("mqtt.listenBacklog", "0");
+        migration.AddKey("network.tcp.quickAck", "false");
+    }
+    if (hasWebSocket)
+    {
+        migration.AddKey("mqtt.brokerNoDelay", "false");
+    }
+    migration.AddKey("mqtt.pacedStart", "false");
+    migration.KeepOrAddDefault("mqtt.reconnectJitter", "0s");
+    migration.KeepDefault("devices.startSpread", "1s");
+    if (migration.HasValue("mqtt.bridgedBrokers", isNotZero))
+    {
+        migration.AddKey("mqtt.bridge", "{}");
+        migration.AddKey("mqtt.bridge.reconnectJitter", "0s");
+        if (!migration.HasValue("mqtt.deviations", isTrue) && !isImported)
+        {
+            const bool isListed =
+                migration.HasValue("mqtt.bridges.noDelay", [](const auto&) { return true; });
+            migration.AddKey(isListed ? "mqtt.bridges.noDelay" : "mqtt.bridge.noDelay", "true");
+        }
+    }
+}
+
 /// Format 1 is what releases 1.2.0 and 1.3.0 stored.
 void
 MigrateFromFormat1(Migration& migration)
@@ -354,6 +407,7 @@ MigrateFromFormat1(Migration& migration)
         migration.AddKey("mqtt.rateLimit.storedMessages", "0");
     }
     migration.Replace("mqtt.profile", "none", "mosquitto");
+    KeepConnectionDefaults(migration);
     migration.AddKey("mqtt.brokerChoice", "round-robin");
     migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");
 }

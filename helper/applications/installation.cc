@@ -16,6 +16,7 @@
 #include "ns3/packet.h"
 #include "ns3/simulator.h"
 #include "ns3/tcp-l4-protocol.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <set>
@@ -135,6 +136,10 @@ Installation::DoDispose()
 {
     environment = {};
     tls = nullptr;
+    if (backlog)
+    {
+        std::exchange(backlog, nullptr)->Dispose();
+    }
     assignStreams = nullptr;
     record = nullptr;
     Object::DoDispose();
@@ -170,6 +175,32 @@ PrepareNodes(const NodeContainer& nodes)
     return local;
 }
 
+namespace
+{
+
+/// Puts a listen backlog on top of a broker's TCP, unless the default of its Size is 0.
+void
+AddListenBacklog(Installation& installation)
+{
+    const auto backlog = CreateObject<ListenBacklog>();
+    UintegerValue size;
+    backlog->GetAttribute("Size", size);
+    if (size.Get() == 0)
+    {
+        return;
+    }
+    auto& environment = installation.environment;
+    TimeValue minRto;
+    environment.transport->GetAttribute("MinRto", minRto);
+    backlog->SetAttribute("MinRto", minRto);
+    backlog->SetTransport(environment.transport);
+    backlog->SetStrand(environment.strand);
+    environment.transport = backlog;
+    installation.backlog = backlog;
+}
+
+} // namespace
+
 MqttEquipment::MqttEquipment(Ptr<Transport> tcp, bool usesTls)
     : m_tcp(std::move(tcp))
 {
@@ -194,6 +225,10 @@ MqttEquipment::Equip(Installation& installation) const
     environment.transport = m_tcp;
     // Clients know a broker by its address alone, so every broker's certificate has this name.
     const std::string server = "broker";
+    if (installation.role == server)
+    {
+        AddListenBacklog(installation);
+    }
     AddTls(environment, m_tls, installation.role == server ? server : environment.name, server);
     installation.tls = m_tls;
 }

@@ -45,6 +45,7 @@ class Installation : public Object
     std::string role;                           //!< as in nodes.csv
     MqttNetwork::Environment environment;       //!< of Fabric, only node, name and machine
     Ptr<TlsProvisioning> tls;                   //!< of MQTT; null: none
+    Ptr<ListenBacklog> backlog;                 //!< of a broker; null: no limit
     std::shared_ptr<ChargedOperations> charged; //!< from its machine's profile
     /// Pins its random streams, and returns how many it took.
     std::function<int64_t(int64_t stream)> assignStreams;

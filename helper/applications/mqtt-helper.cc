@@ -109,7 +109,9 @@ MqttBrokerHelper::DoInstall(const NodeContainer& nodes)
         }
         WireBroker(*broker, installation->environment);
         installation->assignStreams = [installation](int64_t stream) {
-            return installation->environment.crypto->AssignStreams(stream);
+            const int64_t taken = installation->environment.crypto->AssignStreams(stream);
+            const auto& backlog = installation->backlog;
+            return taken + (backlog ? backlog->AssignStreams(stream + taken) : 0);
         };
         installation->record = [installation](ProgramResults& results) {
             results.Get<MqttResults>().AddBroker(installation);
@@ -231,7 +233,8 @@ MqttBridgeHelper::DoInstall(const NodeContainer& nodes)
         equipment.Equip(*installation);
         WireClient(*bridge->GetClient(), environment, remote, environment.name);
         installation->assignStreams = [bridge, crypto = environment.crypto](int64_t stream) {
-            const int64_t taken = crypto->AssignStreams(stream);
+            int64_t taken = crypto->AssignStreams(stream);
+            taken += bridge->GetClient()->AssignStreams(stream + taken);
             return taken + bridge->AssignStreams(stream + taken);
         };
         installation->record = [installation, bridge](ProgramResults& results) {

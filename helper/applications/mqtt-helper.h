@@ -25,6 +25,8 @@ namespace iotledger
  * @brief Installs an MqttBroker on each node, and takes its attributes.
  *
  *     MqttBrokerHelper().Install(server).Start(Seconds(1));
+ *
+ * Each broker gets a ListenBacklog. Config::SetDefault changes its Size; 0 removes the limit.
  */
 class MqttBrokerHelper : public IotApplicationHelper
 {

@@ -76,6 +76,9 @@ DescribeBridgeFields(const std::string& at)
         Own(at + "maxReconnectDelay", Form::TIME, "",
             "Longest time between a bridge's attempts to reconnect (the cap of mosquitto's "
             "restart_timeout). Default: 30 s.").AtLeast(Seconds(1)).AsTimer(),
+        Own(at + "reconnectJitter", Form::TIME, "",
+            "Maximum random time that is added to each of a bridge's delays before it reconnects. "
+            "Default: the default of mqtt.reconnectJitter.").AsTimer(),
         Own(at + "protocolVersion", Form::CHOICE, "",
             "3 is MQTT 3.1, 4 is MQTT 3.1.1, and 5 is MQTT 5.0 (mosquitto's "
             "bridge_protocol_version). Default: 4 in a mosquitto.conf, and otherwise 5.")
@@ -100,7 +103,8 @@ DescribeBridgeFields(const std::string& at)
             "mqtt.webSocket.").WithChoices({"tcp", "tls", "mutual-tls"}),
         Own(at + "noDelay", Form::FLAG, "",
             "Whether the bridge's socket has TCP_NODELAY. Default: false with mqtt.deviations, "
-            "because mosquitto 2.0 applies set_tcp_nodelay only to its listeners; otherwise true."),
+            "because mosquitto 2.0 applies set_tcp_nodelay only to its listeners; otherwise "
+            "mqtt.noDelay."),
         Attribute(at + "tryPrivate", "MqttBridge", "TryPrivate").AsLimit(),
         Attribute(at + "outgoingRetain", "MqttBridge", "OutgoingRetain").AsLimit(),
         Attribute(at + "attemptUnsubscribe", "MqttBridge", "AttemptUnsubscribe"),

@@ -351,11 +351,14 @@ BridgeSettings::Configure(MqttBridge& bridge) const
     setTime("reconnectDelay", "ReconnectDelay");
     setTime("maxReconnectDelay", "MaximumReconnectDelay");
     setTime("sessionExpiry", "SessionExpiryInterval");
-    if (m_scenario.FindText("mqtt.deviations") == "true")
+    setTime("reconnectJitter", "ReconnectJitter");
+    const bool deviates = m_scenario.FindText("mqtt.deviations") == "true";
+    if (deviates)
     {
-        setTime("keepAlive", "ConnectTimeout");              // lib/util_mosq.c
-        client.SetAttribute("NoDelay", BooleanValue(false)); // src/net.c sets it only at accept
+        setTime("keepAlive", "ConnectTimeout"); // lib/util_mosq.c
     }
+    // mosquitto's src/net.c sets TCP_NODELAY only at accept.
+    client.SetAttribute("NoDelay", BooleanValue(!deviates && m_scenario.GetFlag("mqtt.noDelay")));
     if (const auto noDelay = FindText("noDelay"); !noDelay.empty())
     {
         client.SetAttribute("NoDelay", StringValue(noDelay));

@@ -52,7 +52,6 @@ ImportLimits(const MosquittoSection& broker, MosquittoImport& import)
         import.Put(mapping, broker.Find(mapping.option));
     }
     // The clients keep libmosquitto's default. The scenario's own mqtt.noDelay is for both ends.
-    import.Put("mqtt.noDelay", "false", import.GetOrigin());
     if (const auto* option = broker.FindTrue("set_tcp_nodelay");
         option && !import.IsWritten("mqtt.noDelay"))
     {
@@ -141,10 +140,6 @@ ImportListener(const MosquittoConfig& config, MosquittoImport& import)
     {
         import.Put("mqtt.webSocket", "true", *listener.Find("protocol"));
         import.LeaveOut(listener.Find("websockets_origin"), "the check of a client's origin");
-    }
-    else
-    {
-        import.Put("mqtt.listenBacklog", "100", import.GetOrigin()); // src/net.c
     }
 }
 
@@ -255,7 +250,6 @@ ImportMosquittoConfig(ScenarioValue& scenario)
     MosquittoImport import(scenario, *file);
     const auto config = MosquittoConfig::Read(import);
     import.Put("mqtt.deviations", "true", import.GetOrigin());
-    import.Put("network.tcp.quickAck", "true", import.GetOrigin());
     ImportLimits(config.broker, import);
     ImportPersistence(config.broker, import);
     if (const auto* expiry = config.broker.Find("persistent_client_expiration"))

@@ -124,15 +124,22 @@ DescribeMqtt()
         Attribute("mqtt.threads", "MqttBroker", "Threads").RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections")
             .RelievedBy(Relief::DOUBLING).AsLimit().TriedFor({"connect-refused"}),
-        Own("mqtt.listenBacklog", Form::COUNT, "0",
+        Own("mqtt.listenBacklog", Form::COUNT, "100",
             "Listen backlog: the number of connections that can wait for the broker to accept "
             "them. As in Linux, the actual limit is this value plus one. Additional clients get no "
-            "response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no "
+            "response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. With "
+            "mqtt.webSocket, the default is the 4096 of libwebsockets. 0: no "
             "limit.").FromZero().RelievedBy(Relief::DOUBLING).AsLimit()
             .TriedFor({"backlog-overflow"}),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
             .OnlyWith({{"mqtt.listenBacklog", "0", true}})
             .AsCost("broker's cost to accept a connection"),
+        Own("mqtt.pacedStart", Form::FLAG, "true",
+            "Whether clients open their first connections so slowly that the listen backlog does "
+            "not overflow. This lengthens the default of each startSpread, and spreads the "
+            "subscribers, gateways and bridges, which otherwise connect at once. It has no effect "
+            "if all clients fit into the backlog.")
+            .OnlyWith({{"mqtt.listenBacklog", "0", true}}).AsLimit(),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
             .OnlyWith({acknowledged}).RelievedBy(Relief::DOUBLING).AsLimit(),
         Attribute("mqtt.maxQueuedMessages", "MqttBroker", "MaxQueuedMessages")
@@ -312,7 +319,7 @@ DescribeMqtt()
         Own("mqtt.brokerNoDelay", Form::FLAG, "false",
             "Whether the configured brokers set TCP_NODELAY on the sockets that they accept, even "
             "if mqtt.noDelay is false (mosquitto's set_tcp_nodelay). The sockets of clients and "
-            "bridges do not change.").Optional().Needs(nagle),
+            "bridges do not change. Default: true with mqtt.webSocket, as in libwebsockets.").Optional().Needs(nagle),
         Own("mqtt.webSocket", Form::FLAG, "false",
             "Whether simulated MQTT clients and bridges connect through WebSocket (RFC 6455): ws "
             "over TCP, or wss if network.transport is tls. The HTTP upgrade adds one round trip to "

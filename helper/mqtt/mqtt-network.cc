@@ -410,6 +410,7 @@ MqttNetwork::Bridge(const Broker& broker,
     const auto clientId = plan.GetClientId(environment.name);
     listener ? WireClient(*bridge->GetClient(), environment, *listener, clientId)
              : SetUp(bridge->GetClient(), environment, clientId);
+    bridge->GetClient()->AssignJitterStream(m_jitterStreams + environment.node->GetId());
     environment.node->AddApplication(bridge);
     return bridge;
 }

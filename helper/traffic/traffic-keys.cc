@@ -30,7 +30,8 @@ DescribeTraffic()
         Own("traffic.startSpread", Form::TIME, "1s",
             "Each publisher connects at a random time, drawn uniformly between 0 and this value. A "
             "publisher that sleeps between messages (traffic.publishers[].sleep) instead connects "
-            "only when it has messages to send.").AsTimer(),
+            "only when it has messages to send. The default is longer if the broker needs that "
+            "(mqtt.pacedStart).").AsTimer(),
         Own("traffic.patience", Form::TIME, "300s",
             "Inactivity timeout at the start and at the end of the run. Publishing normally starts "
             "when the clients have connected. If no further client connects for this long after "

@@ -114,7 +114,7 @@ MqttBroker::GetTypeId()
             .AddAttribute("NoDelay",
                           "Whether small messages go at once (mosquitto's set_tcp_nodelay), or one "
                           "waits until the client has the one before.",
-                          BooleanValue(true),
+                          BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_noDelay),
                           MakeBooleanChecker())
             .AddAttribute("MaxConnections",

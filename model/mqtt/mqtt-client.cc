@@ -8,6 +8,8 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/integer.h"
+#include "ns3/object-factory.h"
 #include "ns3/cause-code.h"
 #include "ns3/cause-observer.h"
 #include "ns3/class-log.h"
@@ -196,9 +198,10 @@ MqttClient::GetObserver() const
 int64_t
 MqttClient::AssignJitterStream(int64_t stream)
 {
-    if (m_reconnectJitter.IsStrictlyPositive())
+    m_jitterStream = stream;
+    if (m_extras)
     {
-        GetJitter().SetStream(stream);
+        m_extras->jitter = nullptr;
     }
     return 1;
 }
@@ -635,8 +638,8 @@ MqttClient::AddConnection(TypeId tid)
             "NoDelay",
             "true: MQTT clients and brokers send small messages immediately (TCP_NODELAY). false: "
             "Nagle's algorithm delays a small message until the previous data is acknowledged. "
-            "mosquitto and libmosquitto use Nagle's algorithm by default.",
-            BooleanValue(true),
+            "The default is that of mosquitto, libmosquitto and Paho.",
+            BooleanValue(false),
             MakeBooleanAccessor(&MqttClient::m_noDelay),
             MakeBooleanChecker())
         .AddAttribute("UserName",
@@ -697,10 +700,11 @@ MqttClient::AddConnection(TypeId tid)
                       MakeTimeChecker(Time(0)))
         .AddAttribute("ReconnectJitter",
                       "Maximum random time that is added to each reconnect delay, so that clients "
-                      "do not all reconnect at once. The time is drawn uniformly. paho.mqtt.python "
-                      "1.6.1 has no jitter; Azure's SDK for C uses 5 s "
+                      "do not all reconnect at once. The time is drawn uniformly. The default is how "
+                      "far processes of paho.mqtt.python 1.6.1 scatter, although it adds no jitter "
+                      "(iot-ledger reproduce stock). Azure's SDK for C adds up to 5 s "
                       "(az_mqtt5_connection_config.h).",
-                      TimeValue(Time(0)),
+                      TimeValue(MilliSeconds(5)),
                       MakeTimeAccessor(&MqttClient::m_reconnectJitter),
                       MakeTimeChecker(Time(0), Seconds(UINT32_MAX)))
         .AddAttribute("MaximumReconnectDelay",
@@ -927,7 +931,8 @@ MqttClient::GetJitter()
     auto& jitter = GetExtras().jitter;
     if (!jitter)
     {
-        jitter = CreateObject<UniformRandomVariable>();
+        jitter = CreateObjectWithAttributes<UniformRandomVariable>("Stream",
+                                                                   IntegerValue(m_jitterStream));
     }
     return *jitter;
 }

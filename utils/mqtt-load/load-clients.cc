@@ -36,14 +36,15 @@ Now()
     return std::chrono::duration<double>(now).count();
 }
 
-LoadClients::Client::Client(uint16_t port, SSL_CTX* tls)
-    : socket(port, tls)
+LoadClients::Client::Client(uint16_t port, SSL_CTX* tls, bool noDelay)
+    : socket(port, tls, noDelay)
 {
 }
 
-LoadClients::LoadClients(uint16_t port, uint8_t qos, bool hasTls)
+LoadClients::LoadClients(uint16_t port, uint8_t qos, bool hasTls, bool noDelay)
     : m_port(port),
       m_qos(qos),
+      m_noDelay(noDelay),
       m_tls(hasTls ? SSL_CTX_new(TLS_client_method()) : nullptr, SSL_CTX_free),
       m_epoll(epoll_create1(0), "epoll_create1"),
       m_readBuffer(READ_SIZE, '\0'),
@@ -71,7 +72,7 @@ LoadClients::Connect(std::size_t count)
     for (std::size_t added = 0; added < count; ++added)
     {
         const std::size_t client = m_clients.size();
-        m_clients.emplace_back(m_port, m_tls.get());
+        m_clients.emplace_back(m_port, m_tls.get(), m_noDelay);
         Watch(client, EPOLL_CTL_ADD);
         Request(client, CONNECT, header + EncodeString("client" + std::to_string(client)));
         while (m_awaited >= MOST_CONNECTING)

@@ -48,8 +48,8 @@ class LoadClients
         std::function<void()> pingAnswered;
     };
 
-    /// @param qos of all messages and subscriptions
-    LoadClients(uint16_t port, uint8_t qos, bool hasTls);
+    /// @param qos of all messages and subscriptions @param noDelay false: Nagle's algorithm
+    LoadClients(uint16_t port, uint8_t qos, bool hasTls, bool noDelay);
 
     void SetHandlers(Handlers handlers);
     uint8_t GetQos() const;
@@ -73,7 +73,7 @@ class LoadClients
   private:
     struct Client
     {
-        Client(uint16_t port, SSL_CTX* tls);
+        Client(uint16_t port, SSL_CTX* tls, bool noDelay);
 
         LoadSocket socket;
         PacketScanner scanner;
@@ -91,6 +91,7 @@ class LoadClients
 
     uint16_t m_port;
     uint8_t m_qos;
+    bool m_noDelay;
     std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)> m_tls;
     Descriptor m_epoll;
     std::deque<Client> m_clients;

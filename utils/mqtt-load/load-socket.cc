@@ -37,11 +37,11 @@ Descriptor::Get() const
     return m_number;
 }
 
-LoadSocket::LoadSocket(uint16_t port, SSL_CTX* tls)
+LoadSocket::LoadSocket(uint16_t port, SSL_CTX* tls, bool noDelay)
     : m_descriptor(socket(AF_INET, SOCK_STREAM, 0), "socket")
 {
     const int descriptor = m_descriptor.Get();
-    const int enabled = 1;
+    const int enabled = noDelay;
     setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &enabled, sizeof enabled);
     const linger reset{1, 0}; // thousands of connections must not stay in TIME-WAIT
     setsockopt(descriptor, SOL_SOCKET, SO_LINGER, &reset, sizeof reset);

@@ -35,13 +35,13 @@ class Descriptor
 /**
  * @brief A non-blocking TCP connection to a port on loopback, with or without TLS.
  *
- * It has TCP_NODELAY, as simulated clients have by default. All errors are std::runtime_error.
+ * All errors are std::runtime_error.
  */
 class LoadSocket
 {
   public:
-    /// @param tls null: plain TCP
-    LoadSocket(uint16_t port, SSL_CTX* tls);
+    /// @param tls null: plain TCP @param noDelay whether it has TCP_NODELAY
+    LoadSocket(uint16_t port, SSL_CTX* tls, bool noDelay);
 
     int GetDescriptor() const;
 

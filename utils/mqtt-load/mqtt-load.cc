@@ -66,7 +66,10 @@ MakeWorkload(LoadClients& clients, const Json& request)
 Json
 Measure(const Json& request)
 {
-    LoadClients clients(request.at("port"), request.at("qos"), request.at("tls"));
+    LoadClients clients(request.at("port"),
+                        request.at("qos"),
+                        request.at("tls"),
+                        request.value("no_delay", true));
     const auto workload = MakeWorkload(clients, request);
     const pid_t broker = request.at("pid");
 

@@ -144,8 +144,8 @@ TcpTransport::GetTypeId()
                           "Whether a small segment is acknowledged at once unless the connection "
                           "is interactive, as on Linux. A connection becomes interactive when the "
                           "receiver answers within the delayed ACK timeout, and stays so until that "
-                          "timeout expires. This matters with Nagle's algorithm; mqtt.config sets it.",
-                          BooleanValue(false),
+                          "timeout expires. This matters with Nagle's algorithm.",
+                          BooleanValue(true),
                           MakeBooleanAccessor(&TcpTransport::m_quickAck),
                           MakeBooleanChecker())
             .AddAttribute("DelAckTimeout",
