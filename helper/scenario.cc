@@ -7,6 +7,7 @@
 #include "scenario.h"
 
 #include "ns3/error-list.h"
+#include "ns3/hidden-passwords.h"
 #include "ns3/input-file.h"
 #include "ns3/key-editor.h"
 #include "ns3/omissions.h"
@@ -81,7 +82,7 @@ ScenarioOverride::Parse(const std::string& setting, const std::string& source)
     return {key, setting.substr(equals + 1), source};
 }
 
-Scenario::Scenario(ScenarioValue written)
+Scenario::Scenario(ScenarioValue written, KnownPasswords known)
     : m_written(std::move(written))
 {
     ErrorList errors;
@@ -92,11 +93,13 @@ Scenario::Scenario(ScenarioValue written)
     ExpandShortForms(m_written);
     ValuesByType cache;
     KeyEditor(m_written, cache).SpellOutAxes();
+    HidePasswords(m_written, known);
     ScenarioValue scenario = m_written;
     m_sweep = ScenarioSweep::Read(scenario, errors);
     const bool isPoint = m_sweep.IsPoint();
     const auto relations = isPoint ? ScenarioRelations::CHECKED : ScenarioRelations::IGNORED;
     const auto point = std::make_shared<ScenarioPoint>(scenario, relations, cache, &errors);
+    point->GetSettings<KnownPasswords>() = std::move(known);
     m_point = point;
     if (!IsFileName(GetName())) // the folder keeps the results
     {
@@ -206,7 +209,7 @@ Scenario::FromWritten(ScenarioValue written, const ScenarioOverrides& overrides)
     std::transform(errors.begin(), errors.end(), errors.begin(), HideSecrets);
     try
     {
-        Scenario scenario(std::move(written));
+        Scenario scenario(std::move(written), {});
         if (errors.empty())
         {
             scenario.m_overridden = std::move(keys);
@@ -237,7 +240,9 @@ Scenario::Set(const std::string& key, const std::string& yaml, const std::string
 void
 Scenario::SetAll(const ScenarioOverrides& overrides)
 {
-    auto changed = FromWritten(m_written, overrides);
+    auto written = m_written;
+    RevealPasswords(written, m_point->Get<KnownPasswords>());
+    auto changed = FromWritten(std::move(written), overrides);
     changed.SetFileWarnings(m_fileWarnings);
     *this = std::move(changed);
 }
@@ -265,7 +270,7 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
     }
     ValuesByType cache;
     KeyEditor(written, cache).SetPoint(point.entries);
-    return Scenario(std::move(written));
+    return Scenario(std::move(written), m_point->Get<KnownPasswords>());
 }
 
 std::string
@@ -367,6 +372,12 @@ uint32_t
 Scenario::GetRepetitions() const
 {
     return m_sweep.GetRepetitions();
+}
+
+void
+Scenario::RequirePasswords() const
+{
+    iotledger::RequirePasswords(m_written, m_point->Get<KnownPasswords>());
 }
 
 void

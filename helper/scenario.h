@@ -30,6 +30,7 @@ namespace iotledger
 {
 
 class ScenarioPoint;
+struct KnownPasswords;
 
 /**
  * @ingroup iot-ledger
@@ -108,7 +109,8 @@ class Scenario
      * @return the scenario with all defaults filled in, as YAML that Parse reads. Scenarios of the
      * same meaning have the same text: after `format`, keys are sorted, except for the sweep's
      * axes, whose order counts. A sweep leaves out the defaults that depend on a swept key, so that
-     * the text has the same points. To find these, the first call resolves every point.
+     * the text has the same points. To find these, the first call resolves every point. Of a
+     * password, it has only the length and a salted hash, as have GetAxes and all results.
      */
     std::string ToYaml() const;
 
@@ -140,6 +142,10 @@ class Scenario
     const std::vector<SweepAxis>& GetAxes() const;
     uint32_t GetRepetitions() const;
 
+    /// Checks that the simulated clients could log in to a real broker: a result's scenario has
+    /// only the hashes of their passwords. Call it without a sweep. @throws ScenarioError
+    void RequirePasswords() const;
+
     /**
      * Sets those attributes of an object that keys of this section, or sections below it, stand
      * for.
@@ -155,7 +161,8 @@ class Scenario
         const; //!< @return all but the sweep, as the parts of a run read it
 
   private:
-    explicit Scenario(ScenarioValue written);
+    /// @param known the passwords that @p written has in their hidden form
+    Scenario(ScenarioValue written, KnownPasswords known);
 
     /// Does what FromWritten does, for a scenario that has just been read.
     /// @param warnings of reading it

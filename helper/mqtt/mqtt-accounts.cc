@@ -25,7 +25,7 @@ namespace
 constexpr std::string_view NODE_PLACEHOLDER = "{node}";
 
 /// Of an account whose password is not known. It is sent and hashed as any other.
-const std::string STAND_IN_PASSWORD = "password";
+const NodePassword ASSUMED_PASSWORD("password");
 
 std::string
 FillInNode(std::string text, const std::string& node)
@@ -102,7 +102,7 @@ MqttAccounts::GetCredentials(const std::string& node, const std::string& fallbac
     {
         const auto& [user, password] = m_logins[number];
         own.user = user.empty() ? own.user : FillInNode(user, node);
-        own.password = password.empty() ? own.password : FillInNode(password, node);
+        own.password = password.empty() ? own.password : NodePassword(password, node);
     }
     static const TextPattern broker("broker[0-9]*"); // a bridge has a user name of its own
     if (m_usesIdentity && own.user.empty() && !broker.Matches(node))
@@ -111,13 +111,13 @@ MqttAccounts::GetCredentials(const std::string& node, const std::string& fallbac
     }
     if (own.user.empty() && !fallback.empty())
     {
-        const auto known = m_passwords.find(fallback);
-        const auto& right = known == m_passwords.end() ? STAND_IN_PASSWORD : known->second;
-        own = {fallback, own.password.empty() ? right : own.password};
+        const auto* known = FindPassword(fallback);
+        const auto& right = known ? *known : ASSUMED_PASSWORD;
+        own = {fallback, own.password.GetSize() == 0 ? right : own.password};
     }
     if (m_withoutPassword.count(own.user) > 0)
     {
-        own.password = STAND_IN_PASSWORD;
+        own.password = ASSUMED_PASSWORD;
     }
     return own.user.empty() ? Credentials() : own; // MQTT 3.1.1 has no password without a user
 }
@@ -125,9 +125,31 @@ MqttAccounts::GetCredentials(const std::string& node, const std::string& fallbac
 bool
 MqttAccounts::Admits(const std::string& node) const
 {
-    const auto [user, password] = GetCredentials(node);
-    return user.empty() ? m_allowsAnonymous
-                        : !m_access || m_access->Authenticate(user, SharedBytes(password));
+    const auto own = GetCredentials(node);
+    return own.user.empty()
+               ? m_allowsAnonymous
+               : !m_access || m_access->Authenticate(own.user, SharedBytes(GetStandIn(own)));
+}
+
+const NodePassword*
+MqttAccounts::FindPassword(const std::string& user) const
+{
+    const auto found = m_passwords.find(user);
+    return found == m_passwords.end() ? nullptr : &found->second;
+}
+
+std::string
+MqttAccounts::GetStandIn(const Credentials& credentials) const
+{
+    const auto* right = FindPassword(credentials.user);
+    return MakeStandIn(credentials.password.GetSize(),
+                       !right || right->Equals(credentials.password));
+}
+
+std::string
+MqttAccounts::MakeStandIn(std::size_t size, bool isRight)
+{
+    return std::string(size, isRight ? '*' : '?');
 }
 
 std::vector<std::string>
@@ -148,8 +170,8 @@ MqttAccounts::ReadUsers(const ScenarioPoint& point)
                 m_withoutPassword.insert(users.back());
             }
             auto& stored = m_passwords[users.back()];
-            stored = password.empty() ? STAND_IN_PASSWORD : FillInNode(password, node);
-            m_access->AddUser(users.back(), stored);
+            stored = password.empty() ? ASSUMED_PASSWORD : NodePassword(password, node);
+            m_access->AddUser(users.back(), MakeStandIn(stored.GetSize(), true));
         };
         if (entry.Find("nodes"))
         {

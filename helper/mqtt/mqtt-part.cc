@@ -45,16 +45,6 @@ constexpr int64_t BROKER_STREAMS = 1LL << 31; //!< of the part's; the clients ha
 constexpr int64_t PARTITION_STREAMS = 1LL << 20; //!< of these, for the bridges and backlogs of one
 
 void
-LogIn(MqttClient& client, const MqttAccounts::Credentials& credentials)
-{
-    if (!credentials.user.empty())
-    {
-        client.SetAttribute("UserName", StringValue(credentials.user));
-        client.SetAttribute("Password", StringValue(credentials.password));
-    }
-}
-
-void
 WatchWindow(LoadRecorder& load,
             Ptr<const MqttClient> client,
             const std::string& node,
@@ -251,7 +241,7 @@ MqttPart::Install(int64_t stream)
                                  environment.name,
                                  group->set->role);
         }
-        LogIn(client, m_settings->accounts.GetCredentials(environment.name));
+        LogIn(client, environment.name, environment.broker == 0);
         if (m_tracker)
         {
             m_tracker->Watch(client, environment);
@@ -398,6 +388,37 @@ MqttPart::NeedsTracker() const
            !scenario.Get<BrokerRefusals>().key.empty() || CarrierNat::IsUsed();
 }
 
+const MqttAccounts&
+MqttPart::GetAccounts() const
+{
+    return m_settings->accounts;
+}
+
+void
+MqttPart::LogIn(MqttClient& client,
+                const std::string& node,
+                bool isToFirst,
+                const std::string& fallback) const
+{
+    const auto credentials = GetAccounts().GetCredentials(node, fallback);
+    if (credentials.user.empty())
+    {
+        return;
+    }
+    const auto& scenario = m_network.scenario;
+    std::string password;
+    if (isToFirst && scenario.Get<ScenarioOutline>().serve.hasRealBroker)
+    {
+        password = credentials.password.Reveal(scenario.Get<KnownPasswords>());
+    }
+    if (password.empty()) // also in the replay of a run with a real broker
+    {
+        password = GetAccounts().GetStandIn(credentials);
+    }
+    client.SetAttribute("UserName", StringValue(credentials.user));
+    client.SetAttribute("Password", StringValue(password));
+}
+
 void
 MqttPart::SetUpBridges(std::size_t number)
 {
@@ -409,7 +430,7 @@ MqttPart::SetUpBridges(std::size_t number)
         const auto& bridge = broker.bridges[index];
         settings[index].Configure(*bridge);
         const auto user = settings[index].FindText("user");
-        LogIn(*bridge->GetClient(), m_settings->accounts.GetCredentials(name, user));
+        LogIn(*bridge->GetClient(), name, bridge->remoteName == "broker", user);
         m_network.connections.Watch(bridge, name, bridge->remoteName);
         m_events.back()->Watch(bridge, bridge->remoteName);
         // With MQTT 5.0, the window is the remote broker's Receive Maximum.

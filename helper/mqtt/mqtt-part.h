@@ -25,8 +25,10 @@ class BrokerSettings;
 class HandshakeRecorder;
 class MessageBalance;
 class MessageTracker;
+class MqttAccounts;
 class MqttBridge;
 class MqttBrokerProfile;
+class MqttClient;
 class MqttNetwork;
 class NodeOutages;
 class SendingPeriod;
@@ -46,6 +48,7 @@ class MqttPart : public SimulationPart
     ~MqttPart() override;
 
     std::shared_ptr<MqttNetwork> GetMqtt() const;
+    const MqttAccounts& GetAccounts() const;
     MessageBalance& GetBalance() const;
     const NodeOutages& GetOutages() const;
 
@@ -65,6 +68,14 @@ class MqttPart : public SimulationPart
     void Dispose() override;
 
   private:
+    /// Gives a node's client its credentials.
+    /// @param isToFirst whether it connects to the first broker, which may be a real one
+    /// @param fallback as MqttAccounts::GetCredentials takes it
+    void LogIn(MqttClient& client,
+               const std::string& node,
+               bool isToFirst,
+               const std::string& fallback = "") const;
+
     void Watch(std::size_t number); //!< of the broker, from 0
     void SetUpBridges(std::size_t number); //!< of their broker, which is watched
     void AwaitBridge(MqttBridge& bridge);

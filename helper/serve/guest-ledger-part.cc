@@ -235,6 +235,9 @@ class GuestLedgerPart : public SimulationPart
                 }));
         server->SetEnvironment(environment);
         server->SetOrganization(organization);
+        server->SetReferee([this, name = environment.name](const std::string& id, bool isRight) {
+            return m_serve.JudgeSecret(name + " " + id, isRight);
+        });
         // test-network/organizations/fabric-ca: fabric-ca-server-config.yaml and registerEnroll.sh
         server->Register("admin",
                          {"adminpw",

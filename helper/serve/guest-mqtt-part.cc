@@ -9,6 +9,7 @@
 #include "ns3/guest-listener.h"
 #include "ns3/guest-origins.h"
 #include "ns3/inet-socket-address.h"
+#include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-guest-channel.h"
 #include "ns3/mqtt-network.h"
 #include "ns3/mqtt-part.h"
@@ -21,6 +22,7 @@
 #include "ns3/simulation.h"
 #include "ns3/websocket-channel.h"
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -37,9 +39,10 @@ namespace
 class GuestMqttPart : public SimulationPart
 {
   public:
-    GuestMqttPart(SharedNetwork& network, std::shared_ptr<MqttNetwork> mqtt, ServePart& serve)
+    GuestMqttPart(SharedNetwork& network, const MqttPart& mqtt, ServePart& serve)
         : m_network(network),
-          m_mqtt(std::move(mqtt)),
+          m_mqtt(mqtt.GetMqtt()),
+          m_accounts(mqtt.GetAccounts()),
           m_serve(serve)
     {
     }
@@ -156,11 +159,20 @@ class GuestMqttPart : public SimulationPart
         return settings;
     }
 
+    /// @return what a broker gets in place of a real client's password.
+    std::string GetStandIn(const std::string& user, const std::string& password) const
+    {
+        const auto* right = m_accounts.FindPassword(user);
+        const bool isRight = !right || m_serve.JudgeSecret("mqtt " + user, right->Is(password));
+        return MqttAccounts::MakeStandIn(password.size(), isRight);
+    }
+
     void Listen(const MqttNetwork::Broker& broker, Ptr<Transport> transport)
     {
         const auto largest =
             static_cast<uint32_t>(m_network.scenario.GetSize("mqtt.maxPacketSize"));
-        const auto adapt = [largest,
+        const auto adapt = [this,
+                            largest,
                             webSocket = MakeWebSocket(broker.environment.name),
                             program = PeekPointer(broker.program)](Ptr<MessageChannel> channel) {
             if (webSocket)
@@ -169,9 +181,11 @@ class GuestMqttPart : public SimulationPart
                                                          webSocket,
                                                          std::make_shared<StreamFraming>());
             }
-            return CreateObject<MqttGuestChannel>(channel, largest, [program] {
+            const auto guest = CreateObject<MqttGuestChannel>(channel, largest, [program] {
                 return program->GetInboxWait();
             });
+            guest->SetPasswordFilter(std::bind_front(&GuestMqttPart::GetStandIn, this));
+            return guest;
         };
         m_listeners.push_back(
             CreateObject<GuestListener>(broker.environment.transport, transport, adapt));
@@ -194,14 +208,14 @@ class GuestMqttPart : public SimulationPart
 
     SharedNetwork& m_network;
     std::shared_ptr<MqttNetwork> m_mqtt;
+    const MqttAccounts& m_accounts;
     ServePart& m_serve;
     std::vector<Ptr<GuestListener>> m_listeners;
 };
 
 const Section GUEST_MQTT_SECTION("guestMqtt");
 const PartMaker GUEST_MQTT_PART("guestMqtt", [](Simulation& simulation) {
-    simulation.Add<GuestMqttPart>(simulation.Find<MqttPart>()->GetMqtt(),
-                                  *simulation.Find<ServePart>());
+    simulation.Add<GuestMqttPart>(*simulation.Find<MqttPart>(), *simulation.Find<ServePart>());
 });
 
 } // namespace

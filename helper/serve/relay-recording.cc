@@ -22,7 +22,7 @@ namespace iotledger
 namespace
 {
 
-constexpr uint32_t RECORDING_VERSION = 4;
+constexpr uint32_t RECORDING_VERSION = 5;
 constexpr std::size_t ENTRY_HEAD = 1 + 8 + 8 + 4; //!< [B]
 
 std::string
@@ -124,7 +124,7 @@ RelayReplay::Next()
     {
         return std::nullopt;
     }
-    if (kind < Kind::OPEN || kind > Kind::PORTS || time < m_last.GetNanoSeconds() ||
+    if (kind < Kind::OPEN || kind > Kind::REJECTED || time < m_last.GetNanoSeconds() ||
         size > LARGEST_ENTRY)
     {
         throw std::invalid_argument(

@@ -36,6 +36,8 @@ struct RelayEntry
         STOP = 8,    //!< the run ends; in a recording with the fingerprint of all answers, as text
         CLOCK = 9,   //!< the real time [s] since 1970-01-01 UTC, as text
         PORTS = 10,  //!< the real port number of each port, as text with spaces between them
+        ACCEPTED = 11, //!< a secret of the user whom the text names was right
+        REJECTED = 12, //!< it was wrong
     };
 
     Kind kind;
@@ -48,13 +50,14 @@ struct RelayEntry
  * @ingroup iot-ledger
  * @brief Writes what real programs do to a file, from which RelayReplay reads it.
  *
- *     recording = "iot-ledger recording 4" LF *entry ; an empty file has no entries
+ *     recording = "iot-ledger recording 5" LF *entry ; an empty file has no entries
  *     entry     = kind[1] time[8] connection[8] size[4] data[size]
  *
  * Numbers are big endian, the time is in nanoseconds and never falls. Version 1 has no CLOCK, and
  * its peers had other TLS certificates. Version 2 has no PORTS: orderers and certificate
  * authorities had no ports, and peers answered real programs as they answer simulated clients.
- * Up to version 3, brokers did not accept WebSocket.
+ * Up to version 3, brokers did not accept WebSocket. From version 5 on, passwords are overwritten,
+ * and ACCEPTED and REJECTED tell what came of them.
  */
 class RelayRecording
 {

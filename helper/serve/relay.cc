@@ -41,6 +41,10 @@ Relay::Add(uint64_t connection, const GuestPort& port, Ptr<MessageChannel> chann
         added->second.quiet = Simulator::Now();
         Answer(Kind::OPEN, id);
     }
+    else
+    {
+        added->second.eraser = PasswordEraser::Make(port.protocol);
+    }
     channel->SetConnectedCallback([this, id, &own = added->second] {
         own.quiet = Simulator::Now();
         if (own.isClosed)
@@ -113,6 +117,33 @@ Relay::Crash(const std::string& node)
 }
 
 void
+Relay::FingerprintAllBytes()
+{
+    m_fingerprintsAll = true;
+}
+
+RelayEntry
+Relay::ErasePasswords(RelayEntry entry)
+{
+    if (entry.kind != RelayEntry::Kind::DATA)
+    {
+        return entry;
+    }
+    const auto found = m_connections.find(entry.connection);
+    if (found == m_connections.end()) // Apply ignores the bytes
+    {
+        entry.data = {};
+    }
+    else if (const auto& eraser = found->second.eraser)
+    {
+        auto bytes = entry.data.ToString();
+        eraser->Erase(bytes);
+        entry.data = SharedBytes(bytes);
+    }
+    return entry;
+}
+
+void
 Relay::KeepAnswers()
 {
     m_keepsAnswers = true;
@@ -150,8 +181,17 @@ Relay::Answer(RelayEntry::Kind kind, uint64_t connection, const SharedBytes& dat
 {
     m_fingerprint.Add(Simulator::Now().GetNanoSeconds())
         .Add(static_cast<uint64_t>(kind))
-        .Add(connection)
-        .Add(data);
+        .Add(connection);
+    // A real broker gets passwords, and a certificate authority repeats a secret that it registers.
+    if (kind == RelayEntry::Kind::DATA && !m_fingerprintsAll &&
+        (connection % 2 == 0 || m_connections.at(connection).port.protocol == "ca"))
+    {
+        m_fingerprint.Add(data.GetSize());
+    }
+    else
+    {
+        m_fingerprint.Add(data);
+    }
     if (m_keepsAnswers)
     {
         m_answers.push_back({kind, connection, data});

@@ -10,10 +10,12 @@
 #include "ns3/csv-table.h"
 #include "ns3/fingerprint.h"
 #include "ns3/message-channel.h"
+#include "ns3/password-eraser.h"
 #include "ns3/relay-recording.h"
 #include "ns3/serve-section.h"
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -50,6 +52,13 @@ class Relay
 
     void Crash(const std::string& node); //!< breaks off the connections at a node
 
+    /// Has GetFingerprint cover even the bytes that may have a password, as it does in the
+    /// recordings that have passwords themselves. Otherwise it covers their number.
+    void FingerprintAllBytes();
+
+    /// @return what a recording may have of an entry: the same, without passwords.
+    RelayEntry ErasePasswords(RelayEntry entry);
+
     void KeepAnswers(); //!< for TakeAnswers: otherwise nobody wants them
     std::vector<RelayEntry> TakeAnswers();
     uint64_t GetFingerprint() const; //!< of all answers so far, and their times
@@ -69,6 +78,7 @@ class Relay
         Time quiet{Time::Max()}; //!< since when it is connected, and the program has sent nothing
         bool isFull{false};      //!< the program was told to pause
         bool isClosed{false};    //!< by the program
+        std::unique_ptr<PasswordEraser> eraser{}; //!< null: its programs send no passwords
     };
 
     void Answer(RelayEntry::Kind kind, uint64_t connection, const SharedBytes& data = {});
@@ -83,6 +93,7 @@ class Relay
     std::map<uint64_t, Connection> m_connections;
     uint64_t m_count{0}; //!< of connections so far
     bool m_keepsAnswers{false};
+    bool m_fingerprintsAll{false};
     std::vector<RelayEntry> m_answers;
     Fingerprint m_fingerprint;
     CsvTable m_table;

@@ -26,6 +26,12 @@ namespace
 
 const PartMaker SERVE_PART("serve", [](Simulation& simulation) { simulation.Add<ServePart>(); });
 
+bool
+IsVerdict(const RelayEntry& entry)
+{
+    return entry.kind == RelayEntry::Kind::ACCEPTED || entry.kind == RelayEntry::Kind::REJECTED;
+}
+
 } // namespace
 
 ServePart::ServePart(SharedNetwork& network)
@@ -143,6 +149,23 @@ ServePart::GetRelay()
     return m_relay;
 }
 
+bool
+ServePart::JudgeSecret(const std::string& user, bool isRight)
+{
+    using Kind = RelayEntry::Kind;
+    if (m_recording)
+    {
+        m_recording->Add(
+            {isRight ? Kind::ACCEPTED : Kind::REJECTED, 0, SharedBytes(user), Simulator::Now()});
+    }
+    else if (auto& verdicts = m_verdicts[user]; !verdicts.empty())
+    {
+        isRight = verdicts.front();
+        verdicts.pop_front();
+    }
+    return isRight;
+}
+
 std::optional<Time>
 ServePart::GetRealClock() const
 {
@@ -195,9 +218,7 @@ ServePart::Open()
     }
     else if (scenario.Find("serve.recording"))
     {
-        m_replay.emplace(scenario.GetText("serve.recording"));
-        m_due.push_back(m_replay->Next().value_or(RelayEntry{RelayEntry::Kind::STOP}));
-        PlanNext();
+        StartReplay(scenario.GetText("serve.recording"));
     }
     if (scenario.Find("serve.duration"))
     {
@@ -211,7 +232,39 @@ ServePart::Open()
     }
 }
 
-/// A replay always has a next one: where it has none left, a STOP.
+void
+ServePart::StartReplay(const std::string& path)
+{
+    constexpr uint32_t LAST_WITH_PASSWORDS = 4; // the version of recordings
+    RelayReplay ahead(path);
+    while (const auto entry = ahead.Next())
+    {
+        if (IsVerdict(*entry))
+        {
+            m_verdicts[entry->data.ToString()].push_back(entry->kind == RelayEntry::Kind::ACCEPTED);
+        }
+    }
+    if (ahead.GetVersion() <= LAST_WITH_PASSWORDS)
+    {
+        m_relay.FingerprintAllBytes();
+    }
+    m_replay.emplace(path);
+    m_due.push_back(ReadNext());
+    PlanNext();
+}
+
+RelayEntry
+ServePart::ReadNext()
+{
+    auto entry = m_replay->Next();
+    while (entry && IsVerdict(*entry))
+    {
+        entry = m_replay->Next();
+    }
+    return entry.value_or(RelayEntry{RelayEntry::Kind::STOP});
+}
+
+/// A replay always has a next one.
 RelayEntry
 ServePart::TakeNext()
 {
@@ -219,7 +272,7 @@ ServePart::TakeNext()
     m_due.pop_front();
     if (m_replay)
     {
-        m_due.push_back(m_replay->Next().value_or(RelayEntry{RelayEntry::Kind::STOP}));
+        m_due.push_back(ReadNext());
     }
     return entry;
 }
@@ -261,7 +314,7 @@ ServePart::Apply(const RelayEntry& entry)
     using Kind = RelayEntry::Kind;
     if (m_recording)
     {
-        m_recording->Add(entry);
+        m_recording->Add(m_relay.ErasePasswords(entry));
     }
     if (entry.kind == Kind::OPEN)
     {

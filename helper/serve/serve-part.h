@@ -67,6 +67,13 @@ class ServePart : public SimulationPart
     Facts& GetCredentials(); //!< texts of files, by their relative paths
     Relay& GetRelay();
 
+    /**
+     * Records whether a real program has sent the right secret, since the recording lacks it.
+     * @param user names the account, among those of all servers
+     * @return @p isRight; in a replay, what was recorded
+     */
+    bool JudgeSecret(const std::string& user, bool isRight);
+
     /// @return the real time since 1970-01-01 UTC as it was last fed, or recorded; none if it was
     /// not
     std::optional<Time> GetRealClock() const;
@@ -89,6 +96,8 @@ class ServePart : public SimulationPart
 
   private:
     void Open();
+    void StartReplay(const std::string& path);
+    RelayEntry ReadNext(); //!< of the replay; where it has none left, a STOP
     void PlanNext();
     RelayEntry TakeNext(); //!< of m_due
     void ApplyDue();
@@ -105,6 +114,7 @@ class ServePart : public SimulationPart
     std::optional<RelayRecording> m_recording;
     std::optional<RelayReplay> m_replay;
     std::deque<RelayEntry> m_due; //!< what was fed, or the next entry of the replay
+    std::map<std::string, std::deque<bool>> m_verdicts; //!< that the replay has left, by user
     std::vector<Diagnostic> m_warnings;
     std::function<void()> m_ended;
     std::function<void()> m_opened; //!< null: nobody serves

@@ -6,6 +6,7 @@
 
 #include "mqtt-guest-channel.h"
 
+#include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
 
 #include <algorithm>
@@ -68,6 +69,12 @@ MqttGuestChannel::MqttGuestChannel(Ptr<MessageChannel> below,
 }
 
 void
+MqttGuestChannel::SetPasswordFilter(PasswordFilter filter)
+{
+    m_filter = std::move(filter);
+}
+
+void
 MqttGuestChannel::Close()
 {
     Discard();
@@ -124,7 +131,7 @@ MqttGuestChannel::Read()
         m_connectTime.Cancel();
         if (m_received)
         {
-            m_received(*packet);
+            m_received(FilterPassword(*packet));
         }
     }
     const bool waits = m_taken == TURN && !m_isDiscarding;
@@ -171,6 +178,25 @@ MqttGuestChannel::TakePacket()
         packet = m_assembler.Next();
     }
     return packet;
+}
+
+SharedBytes
+MqttGuestChannel::FilterPassword(const SharedBytes& packet) const
+{
+    constexpr uint8_t CONNECT = 0x10;
+    if (!m_filter || packet[0] != CONNECT)
+    {
+        return packet;
+    }
+    const auto decoded = MqttCodec::Decode(packet, MqttVersion::V5_0);
+    const auto* connect = decoded ? std::get_if<MqttConnect>(&*decoded) : nullptr;
+    if (!connect || !connect->userName || !connect->password)
+    {
+        return packet;
+    }
+    const auto password = connect->password->ToString(); // it ends the packet
+    return SharedBytes(packet.Slice(0, packet.GetSize() - password.size()).ToString() +
+                       m_filter(*connect->userName, password));
 }
 
 void

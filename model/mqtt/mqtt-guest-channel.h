@@ -15,6 +15,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 
 namespace ns3
 {
@@ -50,6 +51,12 @@ class MqttGuestChannel : public LayeredChannel
                      uint32_t maxPacketSize,
                      std::function<Time()> getWait);
 
+    /// Returns the password that the broker gets in place of a program's, which has the same size.
+    using PasswordFilter =
+        std::function<std::string(const std::string& user, const std::string& password)>;
+
+    void SetPasswordFilter(PasswordFilter filter);
+
     void Close() override;
     void Abort() override;
     Time GetLastReceived() const override;
@@ -63,10 +70,12 @@ class MqttGuestChannel : public LayeredChannel
 
     void Read(); //!< hands over packets until none is left or the turn is over
     std::optional<SharedBytes> TakePacket();
+    SharedBytes FilterPassword(const SharedBytes& packet) const;
     void Discard(); //!< drops what has come, and what comes from now on
     void End(CloseReason reason);
 
     std::function<Time()> m_getWait;
+    PasswordFilter m_filter; //!< null: none
     std::shared_ptr<Framing> m_framing;
     MessageAssembler m_assembler;
     std::deque<SharedBytes> m_unread;

@@ -90,7 +90,9 @@ FabricCaRegistry::MayRegister(const FabricCaRegistration& registrar,
 }
 
 FabricCaRegistry::Login
-FabricCaRegistry::TryLogin(const std::string& id, const std::string& secret)
+FabricCaRegistry::TryLogin(const std::string& id,
+                           const std::string& secret,
+                           const std::function<bool(bool)>& judge)
 {
     const auto found = m_identities.find(id);
     if (found == m_identities.end())
@@ -110,7 +112,7 @@ FabricCaRegistry::TryLogin(const std::string& id, const std::string& secret)
     const auto refuse = [](const std::string& reason) {
         return Login{true, FabricCaError::Authentication("Login failure: " + reason)};
     };
-    if (secret != identity.registration.secret)
+    if (!judge(secret == identity.registration.secret))
     {
         identity.failures++;
         return refuse("Password mismatch");

@@ -10,6 +10,7 @@
 #include "ns3/fabric-role.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -74,7 +75,10 @@ class FabricCaRegistry
     /// @return whether @p id is new, and so has been registered.
     bool Register(const std::string& id, const FabricCaRegistration& registration);
 
-    Login TryLogin(const std::string& id, const std::string& secret);
+    /// @param judge is told whether the secret is right, and has the last word on that
+    Login TryLogin(const std::string& id,
+                   const std::string& secret,
+                   const std::function<bool(bool)>& judge = std::identity());
 
     /// Counts an enrolment of @p id, which has logged in.
     void CompleteLogin(const std::string& id);

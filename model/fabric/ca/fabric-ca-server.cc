@@ -232,6 +232,12 @@ FabricCaServer::Answer(const HttpMessage& request)
     return outcome;
 }
 
+void
+FabricCaServer::SetReferee(Referee referee)
+{
+    m_referee = std::move(referee);
+}
+
 FabricCaServer::Outcome
 FabricCaServer::CheckSecret(const HttpMessage& request)
 {
@@ -243,8 +249,9 @@ FabricCaServer::CheckSecret(const HttpMessage& request)
                 {},
                 Time(0)};
     }
-    const auto login = m_registry.TryLogin(credentials->id, credentials->secret);
-    return {credentials->id, login.error, {}, login.hasCompared ? m_checkSecret : Time(0)};
+    const auto& [id, secret] = *credentials;
+    const auto login = m_registry.TryLogin(id, secret, std::bind_front(m_referee, id));
+    return {id, login.error, {}, login.hasCompared ? m_checkSecret : Time(0)};
 }
 
 FabricCaServer::Outcome
@@ -264,7 +271,8 @@ FabricCaServer::CheckToken(const HttpMessage& request)
     const auto issued = crypto.X509Verify(token->certificate, m_organization->GetRoot(), GetTime());
     const auto proved = crypto.EcdsaVerify(fields->publicKey, token->data, token->signature);
     outcome.cost = issued.cost + proved.cost;
-    if (issued.value && proved.value && m_registry.Find(fields->commonName))
+    if (issued.value && m_referee(fields->commonName, proved.value) &&
+        m_registry.Find(fields->commonName))
     {
         outcome.id = fields->commonName;
         outcome.error.reset();
