@@ -6,8 +6,8 @@
 
 #include "python-run.h"
 
+#include "ns3/generator-seed.h"
 #include "ns3/own-parts.h"
-#include "ns3/rng-seed-manager.h"
 #include "ns3/run-interruption.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
@@ -115,8 +115,7 @@ PythonRun::PythonRun(Scenario scenario,
         const py::gil_scoped_release release;
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
-    RngSeedManager::SetSeed(m_scenario->GetSeed());
-    RngSeedManager::SetRun(run);
+    SeedGenerators(m_scenario->GetPoint(), run);
     m_simulation = std::make_unique<Simulation>(m_scenario->GetPoint(), run, traces, partition);
     g_currentRun = this;
     SimulatedClock::SetWatcher(m_heed.is_none() ? nullptr : &Heed);

@@ -7,6 +7,7 @@
 #include "result-record.h"
 
 #include "ns3/diagnostic-code.h"
+#include "ns3/generator-seed.h"
 #include "ns3/omission-list.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/scenario-migration.h"
@@ -260,9 +261,7 @@ ResultRecorder::Run(const Scenario& point,
     std::remove(path.c_str());
     const auto before = FindTableFiles(folder);
 
-    // Before any random variable is made: its stream depends on them.
-    RngSeedManager::SetSeed(point.GetSeed());
-    RngSeedManager::SetRun(run);
+    SeedGenerators(point.GetPoint(), run);
     auto statistics = Simulation(point.GetPoint(), run, traces).Run(folder);
 
     auto diagnostics = m_warnings;

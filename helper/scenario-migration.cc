@@ -392,6 +392,7 @@ KeepConnectionDefaults(Migration& migration)
 void
 MigrateFromFormat1(Migration& migration)
 {
+    migration.AddKey("mixSeed", "false");
     if (migration.HasValue("mqtt.persistence", "true"))
     {
         migration.AddKey("mqtt.timedSaves", "false");

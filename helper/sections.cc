@@ -132,8 +132,12 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "removes a check inherited from an included file.")
             .WithChoices({"none"}).OrOwn("check").Optional().NotSwept().AsOutput(),
         Own("seed", Form::COUNT, "1",
-            "Seed of all random number streams. The numbers of different seeds are related; for "
-            "independent draws, use sweep.repetitions.").UpTo(LARGEST_SEED),
+            "Seed of all random number streams. Different seeds give independent random numbers, "
+            "as the repetitions of one seed do.").UpTo(LARGEST_SEED),
+        Own("mixSeed", Form::FLAG, "true",
+            "Whether the seed is hashed before ns-3 gets it. With false, the random numbers of "
+            "seed s are s times those of seed 1, modulo 1, as with ns-3's RngSeed. Seed 1 draws "
+            "the same numbers either way.").AsLimit(),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. Default: "
             "one day. If the scenario's durations (such as traffic.duration), timeouts and latest "
