@@ -4,8 +4,10 @@
 """Bridges on their broker's sessions, and what the results say of mosquitto's options."""
 
 import pytest
+import yaml
 
 import iotledger as il
+from random_scenarios import nodes
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
@@ -242,3 +244,56 @@ def test_bridge_with_a_password_but_no_user_never_connects(configured):
 def test_password_on_a_joined_line_is_not_stored(configured, option):
     scenario = configured(f"topic t/# out 1;{option} name remote_password hunter2")
     assert "hunter2" not in scenario.to_yaml() + "".join(scenario.warnings)
+
+
+def at_sites(sites, **mqtt):
+    """Return a scenario of four publishers and a subscriber, none of which names its broker."""
+    entries = [{"name": name, "nodes": nodes} for name, nodes in sites.items()]
+    return il.Scenario.of(
+        {
+            "network.fidelity": "message",
+            "network.topology": {"type": "sites", "delays": "200ms", "sites": entries},
+            "mqtt": {"bridgedBrokers": 2, **mqtt},
+            "traffic": {"duration": "10s", "publishers": {"count": 4, "interval": "5s"}},
+        }
+    )
+
+
+def brokers_of(scenario):
+    """Return the broker's number of the subscriber, then those of the publishers."""
+    rows = il.run(scenario).nodes
+    brokers = {node: row.broker for row in rows.itertuples() for node in nodes.expand(row.names)}
+    clients = ["subscriber1", *(f"publisher{number}" for number in range(1, 5))]
+    return [int(brokers[client].removeprefix("broker") or 0) for client in clients]
+
+
+PLANTS = {
+    "east": ["broker1", "publisher1", "publisher2"],
+    "west": ["broker2", "publisher3", "publisher4"],
+    "cloud": "*",
+}
+
+
+@pytest.mark.parametrize(
+    "sites, expected",
+    [
+        (PLANTS, [0, 1, 1, 2, 2]),
+        ({"plant": ["broker1", "broker2", "publisher*"], "cloud": "*"}, [0, 1, 2, 1, 2]),
+        ({"field": "publisher*", "cloud": "*"}, [1, 1, 2, 1, 2]),
+    ],
+)
+def test_a_client_connects_to_a_broker_of_its_own_site(sites, expected):
+    assert brokers_of(at_sites(sites)) == expected
+
+
+def test_a_reading_crosses_the_wide_area_once_on_its_way_to_the_cloud():
+    latencies = il.run(at_sites(PLANTS)).telemetry["latency_s"]
+    assert len(latencies) == 8 and latencies.between(0.2, 0.4, inclusive="left").all()
+
+
+def test_round_robin_and_a_stored_scenario_deal_clients_to_all_sites():
+    assert brokers_of(at_sites(PLANTS, brokerChoice="round-robin")) == [1, 2, 1, 2, 1]
+    stored = yaml.safe_load(at_sites(PLANTS).to_yaml())
+    del stored["mqtt"]["brokerChoice"]
+    former = il.Scenario.parse(yaml.safe_dump({**stored, "format": 1}))
+    assert brokers_of(former) == [1, 2, 1, 2, 1]

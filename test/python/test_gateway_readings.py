@@ -339,3 +339,16 @@ def test_the_shipped_design_is_short_and_a_lone_reading_waits_the_batch_timeout(
 def test_wrong_keys_are_refused(settings, message):
     with pytest.raises(il.ScenarioError, match=message):
         il.run(scenario(PLAIN, **settings))
+
+
+@pytest.mark.parametrize("more", [{}, {"traffic__startTime": "5s"}, {"mqtt__bridgedBrokers": 1}])
+def test_a_gateway_alone_records_the_readings_of_a_sleeping_sensor(more):
+    sleeping = {
+        "traffic": {"duration": "30s", "publishers": {"sleep": True, "interval": "10s"}},
+        "platform.gateways.topics": {"topic": "telemetry/#"},
+    }
+    result = run(sleeping, **more)
+
+    assert ends(result) == {("ok", ""): 30 // 10}
+    assert "subscriber" not in set(result.nodes["role"])
+    assert il.Code.GAVE_UP not in {warning.code for warning in result.diagnostics}

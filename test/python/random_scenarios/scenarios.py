@@ -12,6 +12,7 @@ from .devices import DeviceDraw
 from .draw import Draw
 from .ledger import LedgerDraw
 from .platform import PlatformDraw
+from .sensors import SensorDraw
 from .traffic import TrafficDraw
 from .verification import VerificationDraw
 
@@ -23,6 +24,6 @@ def draw(number: int) -> Draw:
         return ConsensusDraw(source)
     kinds = (LedgerDraw, VerificationDraw, PlatformDraw, TrafficDraw, DeviceDraw)
     kind = AuthenticationDraw if number % 8 == 7 else source.choices(kinds, (3, 5, 2, 2, 2))[0]
-    made = kind(source)
+    made = SensorDraw(source) if number % 12 == 5 else kind(source)
     answers.ask(made)
     return made
