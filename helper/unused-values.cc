@@ -163,7 +163,8 @@ class UnusedValues::PointCheck
     {
         if (key.GetName() == "hosts.*.profile")
         {
-            return text == m_point.GetText("crypto.profile");
+            const auto general = m_point.FindText("crypto.profile");
+            return text == (general.empty() ? SERVER_PROFILE : general);
         }
         return text == key.GetDefault() || key.GetName() == "hosts.*.scheduling";
     }

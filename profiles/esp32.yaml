@@ -20,6 +20,7 @@ name: esp32
 description: "ESP32 at 240 MHz with AES, SHA and RSA accelerators"
 library: "Mbed TLS 2.28.7 of ESP-IDF 4.4.7, and PQClean; AES and SHA-256: wolfSSL"
 date: 2026-12-26
+microcontroller: true
 quantiles: [0.01, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99]
 energy: # of the chip at 3.3 V, from the ESP32 Series Datasheet v5.3; a board's regulator and USB chip come on top
   idle: { value: 99mW, source: "table 4-2, modem-sleep at 240 MHz: the lower end of 30 to 68 mA", estimated: true }

@@ -197,7 +197,8 @@ DeclareParties(ScenarioPoint& point, const AuthenticationSettings& settings)
     for (const auto& [party, count] : settings.parties)
     {
         NodeSet nodes{party, "authentication.parties." + party, {party, count}};
-        nodes.hasTrunk = clients.count(party) == 0;
+        nodes.isDevice = clients.contains(party);
+        nodes.hasTrunk = !nodes.isDevice;
         nodes.tier = nodes.hasTrunk ? NodeTier::SERVER : NodeTier::CLIENT;
         nodes.rhythm = party == settings.GetOwner()
                            ? WorkRhythm::OfArrivals("authentication", settings.arrivals)

@@ -130,6 +130,7 @@ class DevicesSection : public Section
         {
             NodeSet nodes{group.name, "devices." + group.name, {group.name, group.count}};
             nodes.rhythm = rhythm;
+            nodes.isDevice = true;
             nodes.chosenBroker = group.broker;
             NodePlan::Declare(point, std::move(nodes));
         }

@@ -52,7 +52,7 @@ CouchDbServers::Install(const FabricNetwork& fabric,
             continue;
         }
         const auto& name = peer.environment.name;
-        const auto process = CreateObject<Process>(peer.machine.host);
+        const auto process = peer.machine.MakeLedgerProcess();
         if (profile)
         {
             profile->Configure("process.couchdb", *process);

@@ -10,7 +10,10 @@
 
 #include "ns3/chaincode-spec.h"
 #include "ns3/fabric-cost-profile.h"
+#include "ns3/host-helper.h"
+#include "ns3/network-section.h"
 #include "ns3/ordering-settings.h"
+#include "ns3/profile-file.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/program-name.h"
 #include "ns3/run-length.h"
@@ -241,6 +244,23 @@ CountTransactions(const ScenarioPoint& point, double servers)
     return work;
 }
 
+/// A user's own cost profile was measured where the peers run. So only the hosts that are slower
+/// than the first peer's slow the ledger's programs.
+void
+ReferSpeedsToPeers(ScenarioPoint& point)
+{
+    auto& hosts = point.GetSettings<NetworkSettings>().hosts;
+    auto& profiles = point.GetCache<CryptoProfiles>();
+    CheckHosts(hosts, {}, {}, profiles);
+    const auto peer = point.Get<LedgerSettings>().organizations.at(0).GetNodeName(1);
+    const double reference = FindBoardSpeed(profiles.at(FindHost(hosts, peer).profile));
+    for (auto& host : hosts)
+    {
+        const double speed = FindBoardSpeed(profiles.at(host.profile)) / reference;
+        host.ledgerSpeed = host.ledgerSpeed.value_or(std::min(speed, 1.0));
+    }
+}
+
 /// Refuses costs that cannot be read, and warns of hosts for which they do not hold.
 void
 CheckCosts(ScenarioPoint& point)
@@ -257,31 +277,19 @@ CheckCosts(ScenarioPoint& point)
     {
         point.Warn("workload.language", "fabric.costs has no costs for Node.js clients");
     }
-    std::vector<std::string>
-        roles{"application", "ca", "client", "gateway", "orderer", "peer", "provider"};
-    if (point.FindText("keyVerification.verification.type") == "ledger")
+    const auto place = ProfilePlace::Find(FABRIC_PROFILES, point.GetText("fabric.costs"));
+    if (place && !place->isShipped)
     {
-        roles.emplace_back("device");
+        ReferSpeedsToPeers(point);
+        WarnOfCostsOnSlowHosts(point, {"peer"}, "the costs of fabric.costs", machine);
     }
-    if (point.Has("anchoring"))
+    else
     {
-        roles.emplace_back("subscriber");
+        RefuseMicrocontrollers(point,
+                               {"ca", "orderer", "peer", "queue", "store"},
+                               "a server of the ledger",
+                               "set fabric.costs to a file with the costs of its program");
     }
-    for (const auto& group : point.GetEntries("devices"))
-    {
-        if (group.GetFlag("ledger"))
-        {
-            roles.push_back(group.GetLabel());
-        }
-    }
-    for (const auto& call : point.GetSettings<StepLedgerSettings>().calls)
-    {
-        if (call.isSimulated)
-        {
-            roles.push_back(call.party);
-        }
-    }
-    WarnOfCostsOnSlowHosts(point, roles, "the costs of Fabric's programs (fabric.costs)", machine);
     WarnOfDisksOnSlowHosts(point, {"orderer", "peer", "store"});
 }
 

@@ -162,15 +162,15 @@ FabricNetwork::Place(const Settings& settings, const NodeSource& findNode)
     for (const auto& name : NameNodes("orderer", settings.orderers))
     {
         auto& orderer = place(name, "orderer", ORDERER_ORGANIZATION);
-        orderer.environment.process = MakeProcess("orderer", orderer.machine.host);
+        orderer.environment.process = MakeProcess("orderer", orderer.machine);
     }
     for (const auto& organization : settings.organizations)
     {
         for (uint32_t number = 1; number <= organization.peers; ++number)
         {
             auto& peer = place(organization.GetNodeName(number), "peer", organization.name);
-            peer.environment.process = MakeProcess("peer", peer.machine.host);
-            peer.chaincode = MakeProcess("chaincode", peer.machine.host);
+            peer.environment.process = MakeProcess("peer", peer.machine);
+            peer.chaincode = MakeProcess("chaincode", peer.machine);
             peer.onlyCommits = number > organization.CountEndorsingPeers();
         }
     }
@@ -178,10 +178,17 @@ FabricNetwork::Place(const Settings& settings, const NodeSource& findNode)
     for (uint32_t number = 0; number < settings.clients; ++number)
     {
         const auto organization = GetGateway(number).organization;
-        auto& client = place("client" + std::to_string(number + 1), "client", organization);
+        const auto name = "client" + std::to_string(number + 1);
+        auto [node, machine] = findNode(name);
+        if (number >= settings.workers) // it works in the process of another client
+        {
+            const auto& worker = m_participants[m_servers + number % settings.workers];
+            machine.ledgerSpeed = worker.machine.ledgerSpeed;
+        }
+        auto& client = m_participants.emplace_back(MakeParticipant(name, "client", organization, node, machine));
         if (number < settings.workers) // a worker's process runs where its first client is
         {
-            m_workers.push_back(MakeProcess("client", client.machine.host));
+            m_workers.push_back(MakeProcess("client", client.machine));
         }
         client.environment.process = m_workers[number % settings.workers];
     }
@@ -202,7 +209,7 @@ FabricNetwork::AddClient(const std::string& name,
                          const Machine& machine)
 {
     auto participant = MakeParticipant(name, "client", users.front().organization, node, machine);
-    participant.environment.process = MakeProcess("client", machine.host);
+    participant.environment.process = MakeProcess("client", machine);
     m_addedClients.push_back({std::move(participant), users, {}});
 }
 
@@ -681,19 +688,19 @@ FabricNetwork::MakeParticipant(const std::string& name,
     Participant participant;
     participant.role = role;
     participant.organization = organization;
-    participant.machine = machine;
+    participant.machine = machine.ForLedgerProcess();
     participant.environment.node = node;
     participant.environment.name = name;
     participant.environment.disk = CreateObject<DiskAccount>(machine.disk);
     participant.environment.crypto = m_cryptoFactory.Create<Crypto>();
-    participant.environment.crypto->SetProfile(machine.profile);
+    participant.environment.crypto->SetProfile(participant.machine.profile);
     return participant;
 }
 
 Ptr<Process>
-FabricNetwork::MakeProcess(const std::string& role, Ptr<Host> host) const
+FabricNetwork::MakeProcess(const std::string& role, const Machine& machine) const
 {
-    auto process = CreateObject<Process>(host);
+    auto process = machine.MakeLedgerProcess();
     if (m_configureProcess)
     {
         m_configureProcess(role, *process);
@@ -770,7 +777,7 @@ FabricNetwork::MakeTransport(Participant& participant, Ptr<Transport> transport)
     tls->SetCrypto(participant.environment.crypto);
     // A goroutine that encrypts or decrypts a record runs next (Go 1.19, runtime/proc.go: runnext):
     // it shares the cores with its program, but does not wait for the program's other tasks.
-    participant.records = CreateObject<Process>(participant.machine.host);
+    participant.records = participant.machine.MakeLedgerProcess();
     tls->SetStrand(CreateObject<Strand>(participant.records));
     auto credentials = m_consortium->IssueTls(participant.organization,
                                               GetHostName(participant.environment.name),

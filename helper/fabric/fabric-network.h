@@ -291,7 +291,7 @@ class FabricNetwork
                                 const std::string& organization,
                                 Ptr<Node> node,
                                 const Machine& machine) const;
-    Ptr<Process> MakeProcess(const std::string& role, Ptr<Host> host) const;
+    Ptr<Process> MakeProcess(const std::string& role, const Machine& machine) const;
     const Participant& GetGateway(uint32_t client) const; //!< @param client number, from 0
     void IssueIdentities(Ptr<Transport> transport);
     void IssueClients();

@@ -36,12 +36,12 @@ ReadGossipCpu(const GossipingPeers& residents)
     for (const auto& peer : residents)
     {
         const auto usage = peer->GetGossipUsage();
-        cpu += usage.cpu;
-        backlog = std::max(backlog, usage.backlog);
+        const auto& process = peer->GetEnvironment().process;
+        cpu += process->GetCoreTime(usage.cpu);
+        backlog = std::max(backlog, process->GetCoreTime(usage.backlog));
     }
     const auto host = residents.front()->GetEnvironment().process->GetHost();
-    return {host->GetCoreTime(cpu) / static_cast<int64_t>(host->GetCores()),
-            host->GetCoreTime(backlog)};
+    return {cpu / static_cast<int64_t>(host->GetCores()), backlog};
 }
 
 void

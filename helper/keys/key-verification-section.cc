@@ -341,6 +341,7 @@ class KeyVerificationSection : public Section
         {
             outline.steadySections.insert("keyVerification");
         }
+        nodes.isDevice = true;
         NodePlan::Declare(point, std::move(nodes));
         NodePlan::Declare(point,
                           {"attacker", "faults", {"attacker", CountAttackers(settings.faults)}});

@@ -288,6 +288,16 @@ class MqttSection : public Section
             point.Attempt({}, [&] { machine = ReadProfileMachine(point); });
             WarnOfCostsOnSlowHosts(point, {"broker"}, "the costs of mqtt.profile", machine);
         }
+        else
+        {
+            point.Attempt({}, [&] {
+                RefuseMicrocontrollers(
+                    point,
+                    {"broker"},
+                    "mosquitto",
+                    "set mqtt.profile to a file with the costs of its own broker");
+            });
+        }
         if (const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds(); keepAlive > 0)
         {
             RunLength::WarnOfSamples(point,

@@ -7,6 +7,7 @@
 #include "host-helper.h"
 
 #include "ns3/double.h"
+#include "ns3/scale-time.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
@@ -28,6 +29,52 @@ ConfigureHost(Host& host, const HostPlacement& placement)
 
 } // namespace
 
+Ptr<Process>
+Machine::MakeLedgerProcess() const
+{
+    auto process = CreateObject<Process>(host);
+    process->ScaleCosts(1 / ledgerSpeed);
+    return process;
+}
+
+Machine
+Machine::ForLedgerProcess() const
+{
+    Machine machine = *this;
+    if (ledgerSpeed != 1)
+    {
+        machine.profile = std::make_shared<CryptoProfile>(profile->Scaled(ledgerSpeed));
+    }
+    return machine;
+}
+
+void
+Machine::ScaleDiskSyncs() const
+{
+    TimeValue cost;
+    disk->GetAttribute("SyncCost", cost);
+    disk->SetAttribute("SyncCost", TimeValue(ScaleTime(cost.Get(), 1 / ledgerSpeed)));
+}
+
+double
+FindBoardSpeed(const CryptoProfile& profile)
+{
+    // [s] in profiles/x86-server.yaml
+    constexpr double VERIFICATION = 139.37e-6;
+    constexpr double READ_AND_WRITE = 7.9765e-6 + 7.7373e-6;
+    const auto findMedian = [unrecorded = profile.Recording(nullptr)](CryptoOperation operation) {
+        return unrecorded.GetCost(operation, 0, 0.5).GetSeconds();
+    };
+    const double verification = findMedian(CryptoOperation::ECDSA_P256_VERIFY);
+    const double sockets =
+        findMedian(CryptoOperation::SOCKET_READ) + findMedian(CryptoOperation::SOCKET_WRITE);
+    if (verification <= 1.5 * VERIFICATION)
+    {
+        return 1;
+    }
+    return sockets > 1.5 * READ_AND_WRITE ? READ_AND_WRITE / sockets : VERIFICATION / verification;
+}
+
 HostHelper::HostHelper(std::vector<HostPlacement> placements)
     : m_placements(std::move(placements)),
       m_index(m_placements),
@@ -46,7 +93,7 @@ HostHelper::Place(const std::string& node)
 {
     const auto found = m_index.Find(node);
     const std::size_t number = found.empty() ? m_placements.size() - 1 : found.front();
-    const auto& placement = m_placements[number];
+    auto& placement = m_placements[number];
     const auto made = m_shared.find(placement.name);
     if (placement.shared && made != m_shared.end())
     {
@@ -60,12 +107,14 @@ HostHelper::Place(const std::string& node)
     {
         model = CreateObject<Host>();
         ConfigureHost(*model, placement);
+        placement.ledgerSpeed = placement.ledgerSpeed.value_or(FindBoardSpeed(LoadProfile(number)));
     }
     Machine machine{placement.shared ? placement.name : node,
                     CopyObject(model),
                     placement.hasDisk ? CreateObject<Disk>() : nullptr,
                     GetProfile(number, node),
-                    placement.background};
+                    placement.background,
+ *placement.ledgerSpeed};
     if (machine.disk)
     {
         machine.disk->SetHost(machine.host);
@@ -73,6 +122,7 @@ HostHelper::Place(const std::string& node)
         {
             m_configure(*machine.host, *machine.disk);
             ConfigureHost(*machine.host, placement); // the placement has the last word
+            machine.ScaleDiskSyncs();
         }
         placement.disk.Configure(*machine.disk);
     }
@@ -94,17 +144,23 @@ HostHelper::GetProfile(std::size_t placement, const std::string& node)
     auto& recording = m_recording[{placement, node.substr(0, node.find_first_of("0123456789"))}];
     if (!recording)
     {
-        const auto& name = m_placements[placement].profile;
-        auto& profile = m_profiles[name];
-        if (!profile)
-        {
-            profile = std::make_shared<CryptoProfile>(CryptoProfile::Load(name));
-        }
         const auto charged = std::make_shared<ChargedOperations>();
-        recording = std::make_shared<CryptoProfile>(profile->Recording(charged));
+        recording = std::make_shared<CryptoProfile>(LoadProfile(placement).WithGivenCosts(m_placements[placement].operations).Recording(charged));
         m_charges.push_back({node, charged});
     }
     return recording;
+}
+
+const CryptoProfile&
+HostHelper::LoadProfile(std::size_t placement)
+{
+    const auto& name = m_placements[placement].profile;
+    auto& profile = m_profiles[name];
+    if (!profile)
+    {
+        profile = std::make_shared<CryptoProfile>(CryptoProfile::Load(name));
+    }
+    return *profile;
 }
 
 const std::vector<HostCharges>&

@@ -11,6 +11,7 @@
 #include "ns3/disk.h"
 #include "ns3/host-placement.h"
 #include "ns3/host.h"
+#include "ns3/process.h"
 
 #include <functional>
 #include <map>
@@ -33,7 +34,28 @@ struct Machine
     Ptr<Disk> disk; //!< null: none of its programs writes to one
     std::shared_ptr<const CryptoProfile> profile;
     BackgroundUse background;
+
+    /// Of the ledger's programs, relative to the machine on which their costs were measured.
+    double ledgerSpeed{1};
+
+    /// @return a process for a program of the ledger, all of whose work follows ledgerSpeed.
+    Ptr<Process> MakeLedgerProcess() const;
+
+    /// @return the machine as such a process uses it: the profile's costs, which are this machine's
+    /// already, are scaled so that they take their own time there.
+    Machine ForLedgerProcess() const;
+
+    void ScaleDiskSyncs() const; //!< makes their CPU time follow ledgerSpeed
 };
+
+/**
+ * Returns how fast a machine runs a program that was measured on a server. A machine that verifies
+ * an ECDSA signature in at most 1.5 times the time of x86-server is a server, and gets 1. A board
+ * gets the time of x86-server's socket calls divided by its own, since they are the only ordinary
+ * code in a profile. If they are not slower, the verifications are compared instead.
+ * @ingroup iot-ledger
+ */
+double FindBoardSpeed(const CryptoProfile& profile);
 
 /// The nodes of one placement whose names begin alike, and what they took from its profile.
 /// @ingroup iot-ledger
@@ -77,8 +99,11 @@ class HostHelper
     const std::vector<HostCharges>& GetCharges() const; //!< of the nodes placed so far
 
   private:
-    /// @return the profile of a placement, which records what @p node and its like take from it.
+    /// @return the profile of a placement with its given costs, which records what @p node and its
+    /// like take from it.
     std::shared_ptr<const CryptoProfile> GetProfile(std::size_t placement, const std::string& node);
+
+    const CryptoProfile& LoadProfile(std::size_t placement); //!< without the given costs
 
     std::vector<HostPlacement> m_placements;
     NodeIndex m_index; //!< of their nodes

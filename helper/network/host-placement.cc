@@ -8,11 +8,14 @@
 
 #include "ns3/disk.h"
 #include "ns3/error-recovery.h"
+#include "ns3/network-section.h"
+#include "ns3/node-plan.h"
 #include "ns3/operation-name.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-notation.h"
 #include "ns3/scenario-parts.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 
 #include <algorithm>
@@ -98,7 +101,15 @@ ReadHost(ScenarioFields& fields,
     host.ownProfile = fields.FindWritten("profile");
     host.profileLocation =
         host.ownProfile ? fields.GetLocation("profile") : scenario.GetLocation("crypto.profile");
-    fields.SetDefault("profile", scenario.GetText("crypto.profile"));
+    const auto general = scenario.FindText("crypto.profile");
+    host.isDescribed = host.ownProfile || !general.empty() || fields.FindWritten("speed");
+    fields.SetDefault("profile", general.empty() ? SERVER_PROFILE : general);
+    fields.Take("microcontroller", &ScenarioFields::GetFlag, host.isMicrocontroller);
+    fields.Take("ledgerSpeed", &ScenarioFields::GetNumber, host.ledgerSpeed);
+    if (host.ledgerSpeed.value_or(1) < 1e-3 || host.ledgerSpeed.value_or(1) > 1e3)
+    {
+        fields.Refuse("ledgerSpeed", "a number from 0.001 to 1000");
+    }
     fields.SetDefault("scheduling", (host.isRole ? role->isFair : hasLedger) ? "fair" : "fifo");
     host.profile = fields.GetText("profile");
     host.cores = static_cast<uint32_t>(fields.GetCount("cores"));
@@ -123,7 +134,11 @@ FindOnlyHost(const std::vector<HostPlacement>& hosts,
              const NodeIndex& index,
              const std::string& node)
 {
-    const auto found = index.Find(node);
+    auto found = index.Find(node);
+    if (found.size() > 1 && hosts[found[0]].name == hosts[found[1]].name) // see AssumeBoards
+    {
+        found.erase(found.begin() + 1);
+    }
     if (found.size() > 1 && !hosts[found[1]].isRole) // roles come last
     {
         throw ScenarioError(hosts[found[1]].location,
@@ -150,6 +165,42 @@ LoadProfile(const HostPlacement& host)
                             host.profile,
                             ExplainProfileError(error));
     }
+}
+
+/// The nodes that an entry of `hosts` has.
+struct Residents
+{
+    std::vector<std::string> devices; //!< as globs
+    bool hasOthers{false};
+};
+
+/// @return the residents of each of @p hosts.
+std::vector<Residents>
+FindResidents(const ScenarioPoint& point, const std::vector<HostPlacement>& hosts)
+{
+    const NodeIndex index(hosts);
+    const auto& plan = point.Get<NodePlan>();
+    std::vector<Residents> residents(hosts.size());
+    for (const auto& set : plan.GetSets())
+    {
+        // One glob stands for nodes that no entry tells apart, which may be a million.
+        const bool areAlike = !index.MaySelectByNumber(set.names.stem);
+        for (uint64_t number = 0; number < (areAlike ? 1 : set.names.count); ++number)
+        {
+            const auto name = set.names.Get(number);
+            const auto place = index.FindFirst(name);
+            if (place && set.isDevice)
+            {
+                residents[*place].devices.push_back(
+                    areAlike ? set.names.stem + "[1-9]*" + set.names.suffix : name);
+            }
+            else if (place)
+            {
+                residents[*place].hasOthers = true;
+            }
+        }
+    }
+    return residents;
 }
 
 } // namespace
@@ -218,6 +269,37 @@ ReadHosts(const ScenarioFields& scenario, const ScenarioParts& parts)
         return std::tie(a.isRole, a.name) < std::tie(b.isRole, b.name);
     });
     return hosts;
+}
+
+void
+AssumeBoards(ScenarioPoint& point)
+{
+    auto& hosts = point.GetSettings<NetworkSettings>().hosts;
+    if (std::ranges::all_of(hosts, &HostPlacement::isDescribed))
+    {
+        return;
+    }
+    const auto residents = FindResidents(point, hosts);
+    std::vector<HostPlacement> placements;
+    for (std::size_t place = 0; place < hosts.size(); ++place)
+    {
+        const auto& host = hosts[place];
+        const auto& [devices, hasOthers] = residents[place];
+        const bool isMixed = hasOthers && !host.isRole; // attackers have the role of their victims
+        const bool hasBoards = !host.isDescribed && !devices.empty() && !(isMixed && host.shared);
+        if (hasBoards)
+        {
+            auto& board = placements.emplace_back(host);
+            board.profile = BOARD_PROFILE;
+            board.isAssumed = true;
+            board.nodes = isMixed ? NodeSelection(devices) : host.nodes;
+        }
+        if (!hasBoards || isMixed)
+        {
+            placements.push_back(host);
+        }
+    }
+    hosts = std::move(placements);
 }
 
 const HostPlacement&

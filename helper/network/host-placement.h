@@ -26,6 +26,11 @@ namespace iotledger
 class Disk;
 class ScenarioFields;
 class ScenarioParts;
+class ScenarioPoint;
+
+/// The profiles of hosts that nobody has described. @ingroup iot-ledger
+inline constexpr const char* SERVER_PROFILE = "x86-server";
+inline constexpr const char* BOARD_PROFILE = "raspberry-pi-4"; //!< of devices
 
 /// What a scenario says of the disk of a machine. @ingroup iot-ledger
 struct DiskSpec
@@ -67,6 +72,13 @@ struct HostPlacement
     DiskSpec disk;
     BackgroundUse background;
     GivenCosts operations{}; //!< of `crypto.operations` and its own key of that name
+
+    bool isDescribed{true}; //!< the scenario gives it a profile or a speed
+    bool isAssumed{false};  //!< it has the times of BOARD_PROFILE, because it is not described
+
+    /// These override what follows from the profile.
+    std::optional<bool> isMicrocontroller{};
+    std::optional<double> ledgerSpeed{}; //!< see Machine::ledgerSpeed
 };
 
 /// Adds an entry for each role of the sections to `hosts:` as written, where it has none.
@@ -75,6 +87,15 @@ void AddRoleHosts(ScenarioValue& scenario, const ScenarioParts& parts);
 /// Reads `hosts:`. Those of roles come last: a node belongs to the first placement that matches it.
 /// @throws ScenarioError
 std::vector<HostPlacement> ReadHosts(const ScenarioFields& scenario, const ScenarioParts& parts);
+
+/**
+ * Gives the devices a board where their host is not described, once all nodes are declared. A
+ * machine that devices share with other nodes stays a server. If an entry gives both kinds their
+ * own machines, the devices get a second placement of the same name, before the first.
+ *
+ * Only the placement changes. Power and TCP buffers are read from the entry, so they are not assumed.
+ */
+void AssumeBoards(ScenarioPoint& point);
 
 /// @return the placement of a node, which its name alone decides.
 const HostPlacement& FindHost(const std::vector<HostPlacement>& hosts, const std::string& node);

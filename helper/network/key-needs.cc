@@ -10,6 +10,8 @@
 #include "ns3/name-list.h"
 #include "ns3/network-description.h"
 #include "ns3/operation-cost.h"
+#include "ns3/operation-name.h"
+#include "ns3/program-operations.h"
 #include "ns3/scenario-point.h"
 
 #include <algorithm>
@@ -57,25 +59,31 @@ MayConnect(const ScenarioUse& use, const NodeDescription& one, const NodeDescrip
            (isOfLedger(one) && isOfLedger(other));
 }
 
-/// @return whether nodes that have the @p given costs are charged the one with this name.
+/// @return whether nodes that have the @p given costs are charged the cost that @p value names.
 bool
-IsCharged(const std::string& name, const GivenCosts& given, const RoleUse& use)
+IsCharged(const ValueContext& value, const NodeDescription& nodes, const GivenCosts& given)
 {
+    const auto& use = value.use.Get(nodes);
     const auto takesIt = [&](const std::string& operation) {
         const auto found = FindGivenCost(operation, given);
-        const bool isIncluded = operation == "x509-verify" && name == "ecdsa-p256-verify";
-        return found == name || (found.empty() && isIncluded);
+        const bool isIncluded = operation == "x509-verify" && value.name == "ecdsa-p256-verify";
+        return found == value.name || (found.empty() && isIncluded);
     };
-    return std::any_of(use.operations.begin(), use.operations.end(), takesIt);
+    const auto [named, ofAnyLength] = ListProgramOperations(value.point, nodes, use);
+    const OperationName name(value.name);
+    return use.runsProgram || std::ranges::any_of(named, takesIt) ||
+           (ofAnyLength.contains(name.base) && name.GetBits());
 }
 
 std::string
 SuggestComputedOperation(const ValueContext& value)
 {
     std::set<std::string> computed;
-    for (const auto& [role, use] : value.use.roles)
+    for (const auto& nodes : value.network.GetGroups())
     {
-        computed.insert(use.operations.begin(), use.operations.end());
+        auto operations = ListProgramOperations(value.point, nodes, value.use.Get(nodes));
+        computed.merge(operations.named);
+        computed.merge(operations.ofAnyLength);
     }
     if (computed.count(value.name) > 0)
     {
@@ -302,12 +310,10 @@ ComputedOperation()
 {
     static const KeyNeed need{
         [](const ValueContext& value, const NodeDescription& nodes) {
-            const auto& use = value.use.Get(nodes);
-            return use.runsProgram || IsCharged(value.name, {{value.name, Time()}}, use);
+            return IsCharged(value, nodes, {{value.name, Time()}});
         },
         {"no effect, because none of its nodes is charged this cost",
-         "only schemes, the rival tls and node.compute are; other TLS connections, key "
-         "verification and the ledger take their costs from the host's profile",
+         "charges.csv of a run without it lists the operations that they are charged",
          DiagnosticCode::UNUSED_COST},
         SuggestComputedOperation};
     return need;
@@ -325,8 +331,7 @@ NoOtherCost()
             {
                 return false;
             }
-            const auto& use = value.use.Get(nodes);
-            return use.runsProgram || IsCharged(value.name, given, use);
+            return IsCharged(value, nodes, given);
         },
         {"no effect, because another entry overrides it wherever the operation is computed",
          "a host's own entry comes before crypto.operations, and one with a size before one "

@@ -291,11 +291,11 @@ DescribeNetwork()
             "or if one is a station of a Wi-Fi cell. On other connections, each message is one "
             "transfer.")
             .WithChoices({"packet", "message"}).Needs(PacketPartner()),
-        Own("crypto.profile", Form::TEXT, "x86-server",
+        Own("crypto.profile", Form::TEXT, "",
             "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
             "or a file. A crypto profile lists the CPU time of each cryptographic operation on one "
-            "kind of machine.")
-            .AsProfile(HOST_PROFILES).Needs(HostWithoutProfile()),
+            "kind of machine. Default: see hosts.*.profile.")
+            .Optional().AsProfile(HOST_PROFILES).Needs(HostWithoutProfile()),
         Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"})
             .AsOutput(),
         Structure("crypto.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
@@ -312,12 +312,24 @@ DescribeNetwork()
             "is named after a role, such as broker.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host, which lists the CPU time of each cryptographic operation. "
-            "Default: crypto.profile.").AsProfile(HOST_PROFILES),
+            "Default: crypto.profile, or else x86-server. Without either key and without "
+            "hosts.*.speed, publishers, verifying devices, device programs and a scheme's devices "
+            "have the CPU times of raspberry-pi-4, but not its power figures.")
+            .AsProfile(HOST_PROFILES),
+        Own("hosts.*.microcontroller", Form::FLAG, "",
+            "Whether the host is a microcontroller, which cannot run mosquitto or a server of the "
+            "ledger. Default: as its profile says; true for esp32 and nrf9160.")
+            .Optional().AsLimit(),
+        Own("hosts.*.ledgerSpeed", Form::NUMBER, "",
+            "Speed of the ledger's programs on the host, relative to the machine of fabric.costs. "
+            "It leaves cryptography as it is, and hosts.*.speed applies in addition. Default: 1 on "
+            "a server; on a board, the time of a server's socket calls divided by the board's.")
+            .Optional().AsLimit(),
         Structure("hosts.*.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
-            "CPU times of operations by name, for authentication schemes, their rival tls, and "
-            "node.compute in device programs. They add to those of the host's profile, or override "
-            "them. The names socket-read and socket-write give the time of a party's sockets. "
-            "Other TLS connections, key verification and the ledger always use the profile.")
+            "CPU times of operations by name. They add to those of the host's profile, or override "
+            "them wherever they are charged: in schemes, device programs, TLS, key verification "
+            "and the ledger. The names socket-read and socket-write give the time of a socket "
+            "call, and names such as tls-client-full that of the remainder of a TLS handshake.")
             .Optional().AsCost("given time of an operation").Needs(ComputedOperation())
             .Needs(NoOtherCost()),
         Attribute("hosts.*.cores", "Host", "Cores").AsSetting("number of cores", ifParallel)

@@ -156,7 +156,7 @@ CheckMachines(ScenarioPoint& point)
         point.GetRecovery().NoteUnchecked();
         return;
     }
-    if (profiles.count(point.GetText("crypto.profile")) == 0) // every host has its own
+    if (point.Find("crypto.profile") && !profiles.contains(point.GetText("crypto.profile")))
     {
         point.Attempt({}, [&] {
             point.CheckProfile("crypto.profile", "a crypto profile", CryptoProfile::Load);
@@ -220,6 +220,22 @@ class NetworkSection : public Section
     bool StandsAlone() const override
     {
         return true;
+    }
+
+    /// Leaves the hosts of assumed boards undescribed, so that the file means the same.
+    void Print(const ScenarioPoint& point, ScenarioValue& printed) const override
+    {
+        auto hosts = GetField(printed, "hosts");
+        for (const auto& placement : point.Get<NetworkSettings>().hosts)
+        {
+            if (placement.isAssumed)
+            {
+                auto& host = hosts.Put(placement.name, *hosts.Find(placement.name));
+                host.Erase("profile");
+                host.Erase("speed");
+            }
+        }
+        printed.Put("hosts", std::move(hosts));
     }
 
     void AddImpliedValues(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -77,6 +77,7 @@ struct NodeSet
     Time addedDelay{};                  //!< of their links, by a cost profile; may be negative
 
     std::optional<uint32_t> chosenBroker{}; //!< see ReadBrokerChoice
+    bool isDevice{false}; //!< unless the scenario says otherwise, they compute on a board
 };
 
 /// @return the broker that the field `broker` of a group names, as NodeDescription::broker; nothing

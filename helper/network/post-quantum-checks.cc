@@ -48,7 +48,8 @@ CheckTime(ScenarioPoint& point,
     const auto& hosts = point.Get<NetworkSettings>().hosts;
     for (const auto& host : hosts)
     {
-        if (point.GetCache<CryptoProfiles>().at(host.profile).Has(operation))
+        const auto& profile = point.GetCache<CryptoProfiles>().at(host.profile);
+        if (profile.WithGivenCosts(host.operations).Has(operation))
         {
             continue;
         }
@@ -56,12 +57,14 @@ CheckTime(ScenarioPoint& point,
         {
             if (needs(node) && &FindHost(hosts, node) == &host)
             {
-                point.Refuse(key,
-                             "an algorithm with times in the profile " + host.profile,
-                             {},
-                             Format("{} needs {}; add it by hand, or by calibrate --extend",
-                                    node,
-                                    GetCryptoOperationName(operation)));
+                point.Refuse(
+                    key,
+                    "an algorithm with times in the profile " + host.profile,
+                    {},
+                    Format("{} needs {}; set hosts.{}.operations, or add it by calibrate --extend",
+                           node,
+                           GetCryptoOperationName(operation),
+                           host.name));
             }
         }
     }

@@ -7,12 +7,14 @@
 #include "profile-warnings.h"
 
 #include "ns3/energy-figures.h"
+#include "ns3/host-helper.h"
 #include "ns3/network-section.h"
 #include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 #include "ns3/text-format.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ns3
 {
@@ -21,9 +23,6 @@ namespace iotledger
 
 namespace
 {
-
-/// [s] to verify an ECDSA signature with P-256, in profiles/x86-server.yaml.
-constexpr double SERVER_VERIFICATION = 139.37e-6;
 
 /// @return the nodes of some roles; none of a role that the scenario does not have.
 NodeSelection
@@ -40,34 +39,38 @@ SelectRoles(const ScenarioPoint& point, const std::vector<std::string>& names)
     return NodeSelection(globs);
 }
 
-/// An entry of `hosts:` whose profile is much slower than a server's.
-struct SlowHost
+/// An entry of `hosts:`, with its profile.
+struct ProfiledHost
 {
     ScenarioFields fields;
     const CryptoProfile* profile;
 };
 
-/// @return the slow hosts that run nodes of @p roles.
-std::vector<SlowHost>
-FindSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles)
+/// @return the hosts that run nodes of @p roles.
+std::vector<ProfiledHost>
+FindHostsOfRoles(ScenarioPoint& point, const std::vector<std::string>& roles)
 {
     const auto& hosts = point.Get<NetworkSettings>().hosts;
     auto& profiles = point.GetCache<CryptoProfiles>();
     CheckHosts(hosts, {}, {}, profiles);
-    const auto selected = SelectRoles(point, roles);
-    const auto& nodes = point.GetNodeNames();
-    std::vector<SlowHost> found;
+    const NodeIndex index(hosts);
+    std::set<std::string> names;
+    for (const auto& set : point.Get<NodePlan>().GetSets())
+    {
+        const bool isServer =
+            set.tier != NodeTier::CLIENT && std::ranges::contains(roles, set.role);
+        for (uint64_t number = 0; isServer && number < set.names.count; ++number)
+        {
+            names.insert(
+                hosts[index.FindFirst(set.names.Get(number)).value_or(hosts.size() - 1)].name);
+        }
+    }
+    std::vector<ProfiledHost> found;
     for (const auto& entry : point.GetEntries("hosts"))
     {
-        const auto& profile = profiles.at(entry.GetText("profile"));
-        const Time verification = profile.GetCost(CryptoOperation::ECDSA_P256_VERIFY, 0, 0.5);
-        const auto runsHere = [&](const std::string& node) {
-            return selected.Matches(node) && FindHost(hosts, node).name == entry.GetLabel();
-        };
-        if (verification.GetSeconds() > 1.5 * SERVER_VERIFICATION &&
-            std::any_of(nodes.begin(), nodes.end(), runsHere))
+        if (names.contains(entry.GetLabel()))
         {
-            found.push_back({entry, &profile});
+            found.push_back({entry, &profiles.at(entry.GetText("profile"))});
         }
     }
     return found;
@@ -76,7 +79,7 @@ FindSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles)
 /// Warns at the key that names the profile of @p host.
 void
 WarnOfHost(const ScenarioPoint& point,
-           const SlowHost& host,
+           const ProfiledHost& host,
            const std::string& reason,
            const std::string& hint)
 {
@@ -105,15 +108,40 @@ IsGeneralLinkRadio(const ScenarioPoint& point)
 } // namespace
 
 void
+RefuseMicrocontrollers(ScenarioPoint& point,
+                       const std::vector<std::string>& roles,
+                       const std::string& program,
+                       const std::string& remedy)
+{
+    for (const auto& [host, profile] : FindHostsOfRoles(point, roles))
+    {
+        const bool isSaid = host.Find("microcontroller");
+        if (isSaid ? !host.GetFlag("microcontroller") : !profile->IsMicrocontroller())
+        {
+            continue;
+        }
+        const auto expected = "a machine that can run " + program + ", not a microcontroller";
+        const auto hint =
+            "set " + host.GetName("profile") + " to one such as raspberry-pi-4, or " + remedy;
+        if (isSaid || host.FindWritten("profile"))
+        {
+            host.Refuse(isSaid ? "microcontroller" : "profile", expected, {}, hint);
+        }
+        point.Refuse("crypto.profile", expected, {}, hint);
+    }
+}
+
+void
 WarnOfCostsOnSlowHosts(ScenarioPoint& point,
                        const std::vector<std::string>& roles,
                        const std::string& costs,
                        const std::string& machine)
 {
     const auto processor = GetProcessor(machine);
-    for (const auto& host : FindSlowHosts(point, roles))
+    for (const auto& host : FindHostsOfRoles(point, roles))
     {
-        if (!host.fields.FindWritten("speed") &&
+        if (FindBoardSpeed(*host.profile) < 1 && !host.fields.FindWritten("speed") &&
+            !host.fields.Find("ledgerSpeed") &&
             GetProcessor(host.profile->GetDescription()) != processor)
         {
             auto reason = costs;
@@ -131,9 +159,9 @@ WarnOfCostsOnSlowHosts(ScenarioPoint& point,
 void
 WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles)
 {
-    for (const auto& host : FindSlowHosts(point, roles))
+    for (const auto& host : FindHostsOfRoles(point, roles))
     {
-        if (!host.fields.FindWritten("disk"))
+        if (FindBoardSpeed(*host.profile) < 1 && !host.fields.FindWritten("disk"))
         {
             WarnOfHost(point,
                        host,

@@ -18,9 +18,20 @@ namespace iotledger
 class ScenarioPoint;
 
 /**
- * Warns of each slow host that runs a program whose costs were measured on another machine. A
- * host's profile scales only cryptography and sockets. It is slow if it verifies an ECDSA signature
- * in more than 1.5 times the time of x86-server. A host whose `speed` is written gets no warning.
+ * Refuses a microcontroller as the host of a program that needs Linux.
+ * @param roles of the servers that run the @p program
+ * @param remedy how to describe a program that does run there
+ * @throws ScenarioError
+ * @ingroup iot-ledger
+ */
+void RefuseMicrocontrollers(ScenarioPoint& point,
+                            const std::vector<std::string>& roles,
+                            const std::string& program,
+                            const std::string& remedy);
+
+/**
+ * Warns of each board (FindBoardSpeed) that runs a program with costs of the user's own, if they
+ * were measured on another machine. A host whose speed is written gets no warning.
  *
  * @param roles of the nodes that run the program
  * @param costs in words, such as "the costs of mqtt.profile"
@@ -32,7 +43,7 @@ void WarnOfCostsOnSlowHosts(ScenarioPoint& point,
                             const std::string& costs,
                             const std::string& machine);
 
-/// Warns of each slow host whose nodes of @p roles write to the default disk, which is a server's.
+/// Warns of each board whose nodes of @p roles write to the default disk, which is a server's.
 /// @ingroup iot-ledger
 void WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles);
 

@@ -6,6 +6,7 @@
 
 #include "platform-part.h"
 
+#include "ns3/scale-time.h"
 #include "ns3/counted.h"
 #include "ns3/draw-recorder.h"
 #include "ns3/freezer.h"
@@ -260,6 +261,10 @@ PlatformPart::InstallDevice(Device& device, int64_t stream)
     if (!member.link)
     {
         processor = m_nodes.GetEnvironment(member.name).process;
+        TimeValue time; // it is of the provider's own machine, unlike the costs of that process
+        action->GetAttribute("ComputeTime", time);
+        time.Set(ScaleTime(time.Get(), m_nodes.GetMachine(member.name).ledgerSpeed));
+        action->SetAttribute("ComputeTime", time);
     }
     auto handler = action->MakeHandler(processor);
     if (const auto name = device.group->fields.find("handler"); name != device.group->fields.end())

@@ -8,7 +8,6 @@
 
 #include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
-#include "ns3/operation-name.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/text-format.h"
@@ -185,39 +184,6 @@ ChargeTable::GetWarnings() const
             "measure them with 'openssl speed', and run 'calibrate --speed' again"));
     }
     return warnings;
-}
-
-std::optional<Diagnostic>
-ChargeTable::FindIgnoredCosts(const std::string& host, const GivenCosts& given) const
-{
-    std::set<std::string> ignored;
-    for (const auto& [nodes, operations] : m_charged)
-    {
-        for (const auto& [entry, charge] : operations)
-        {
-            const auto& [operation, bits] = entry;
-            const std::string name(GetCryptoOperationName(operation));
-            const auto sized = bits > 0 ? name + "(" + std::to_string(bits) + ")" : name;
-            const bool isGiven =
-                bits > 0 ? !FindGivenCost(sized, given).empty() : given.count(name) > 0;
-            if (std::get<1>(nodes) == host && isGiven && OperationName(name).entry)
-            {
-                ignored.insert(sized);
-            }
-        }
-    }
-    if (ignored.empty())
-    {
-        return std::nullopt;
-    }
-    return Diagnostic::Because(DiagnosticCode::UNUSED_COST,
-                               {},
-                               "hosts." + host + ".operations",
-                               "TLS connections, key verification or the ledger were charged the "
-                               "profile's time of " +
-                                   ListNames(ignored, " and ") + ", and not the given one",
-                               "to change it for them, write it into a profile that extends this "
-                               "host's");
 }
 
 } // namespace iotledger

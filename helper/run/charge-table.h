@@ -13,7 +13,6 @@
 #include "ns3/scenario-error.h"
 
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -62,11 +61,6 @@ class ChargeTable
 
     /// @return a warning for each host that was charged unknown costs.
     std::vector<Diagnostic> GetWarnings() const;
-
-    /// @return a warning if a @p host was charged the profile's cost of an operation whose time is
-    /// @p given for it.
-    std::optional<Diagnostic> FindIgnoredCosts(const std::string& host,
-                                               const GivenCosts& given) const;
 
   private:
     /// By key size [bit], or else 0: where an unknown cost comes from; empty for any other cost.

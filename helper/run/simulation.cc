@@ -55,21 +55,6 @@ GetPartMakers()
     return makers;
 }
 
-/// @return whether nodes of a @p host compute operations by name. If none do, the scenario's check
-/// has warned of the host's given costs.
-bool
-TakesGivenCosts(const ScenarioPoint& point,
-                const NetworkDescription& network,
-                const HostPlacement& host)
-{
-    const ValueTakers takers(point, network);
-    const auto computes = [&](const NodeDescription& nodes) {
-        const auto& use = takers.GetUse().Get(nodes);
-        return nodes.host->name == host.name && (use.runsProgram || !use.operations.empty());
-    };
-    return std::any_of(network.GetGroups().begin(), network.GetGroups().end(), computes);
-}
-
 } // namespace
 
 PartMaker::PartMaker(const std::string& section, void (*make)(Simulation&))
@@ -381,14 +366,6 @@ Simulation::Finish()
     for (auto& warning : m_charges->GetWarnings())
     {
         statistics.diagnostics.push_back(std::move(warning));
-    }
-    for (const auto& host : m_network.scenario.Get<NetworkSettings>().hosts)
-    {
-        auto warning = m_charges->FindIgnoredCosts(host.name, host.operations);
-        if (warning && TakesGivenCosts(m_network.scenario, *m_network.description, host))
-        {
-            statistics.diagnostics.push_back(std::move(*warning));
-        }
     }
     AppendRunWarnings(statistics.diagnostics, m_network.omissions->Finish());
     statistics.warnings = ToLines(statistics.diagnostics);

@@ -8,6 +8,7 @@
 
 #include "ns3/error-list.h"
 #include "ns3/fault-groups.h"
+#include "ns3/host-placement.h"
 #include "ns3/object-base.h"
 #include "ns3/object-factory.h"
 #include "ns3/profile-file.h"
@@ -136,6 +137,7 @@ ScenarioPoint::ReadAndCheck()
         return;
     }
     DoubtNodes(readings);
+    AssumeBoards(*this);
     AttemptStep([this] { RunLength::SetDefaultLimit(*this); });
     if (!MayBeIncomplete())
     {

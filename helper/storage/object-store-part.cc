@@ -67,7 +67,7 @@ ObjectStorePart::AddStoreNode(const std::string& name, bool isServer)
     auto watched = m_nodes.Describe(name, "store", isServer);
     if (!isServer)
     {
-        environment.process = CreateObject<Process>(watched.host);
+        environment.process = m_nodes.GetMachine(name).MakeLedgerProcess();
         environment.disk = CreateObject<DiskAccount>(m_nodes.GetMachine(name).disk);
         watched.node = nullptr;
     }

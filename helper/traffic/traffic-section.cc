@@ -176,6 +176,7 @@ DeclareTrafficNodes(ScenarioPoint& point)
         nodes.rhythm =
             WorkRhythm::OfArrivals("traffic", entry, sleeps ? entry.GetCount("batch") : 1);
         nodes.rhythm.sleeps = sleeps;
+        nodes.isDevice = true;
         // Each acknowledgement restarts the timer, so that all periods have the same pings.
         const bool isSteady = nodes.rhythm.arrivals == "periodic" && entry.GetCount("qos") > 0;
         nodes.rhythm.keepAlive = isSteady ? Time() : keepAlive;

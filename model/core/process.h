@@ -109,13 +109,14 @@ class Process : public Executor
     /// includes waking up and garbage collection. The factors of several calls multiply.
     void ScaleCosts(double factor);
 
+    Time GetCoreTime(Time cost) const; //!< @return what a cost takes on the host, without Variation
+
     /// Fixes the streams of Variation and CollectionInterval. @return how many it took.
     int64_t AssignStreams(int64_t first);
 
   private:
     Time Vary(Time duration) const;
     Time GetCost(Time duration) const; //!< @return a task's CPU time on a core of speed 1
-    Time GetCoreTime(Time cost) const; //!< @return what a cost of the attributes takes on the host
     void SetThreads(uint32_t threads);
     void SetReturnEvery(uint32_t tasks);
     void SetNiceness(uint32_t niceness);

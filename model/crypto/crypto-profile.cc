@@ -10,6 +10,7 @@
 #include "profile-file.h"
 
 #include "ns3/abort.h"
+#include "ns3/scale-time.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/text-pattern.h"
 
@@ -130,11 +131,13 @@ CryptoProfile::WithGivenCosts(const std::map<std::string, Time>& given) const
     for (const auto& [name, time] : given)
     {
         const OperationName parts(name);
-        if (!parts.entry)
+        // No step can name a socket call or a remainder, so their names have no OperationName::entry.
+        const auto plain = std::ranges::find(CRYPTO_OPERATIONS, name, &CryptoOperationEntry::name);
+        if (!parts.entry && plain == CRYPTO_OPERATIONS.end())
         {
             continue;
         }
-        const auto [operation, base, kind] = *parts.entry;
+        const auto [operation, base, kind] = parts.entry ? *parts.entry : *plain;
         if (!parts.size)
         {
             times[{operation, std::nullopt}] = time;
@@ -162,6 +165,20 @@ CryptoProfile::WithGivenCosts(const std::map<std::string, Time>& given) const
     return copy;
 }
 
+CryptoProfile
+CryptoProfile::Scaled(double factor) const
+{
+    CryptoProfile copy = *this;
+    copy.m_factor *= factor;
+    return copy;
+}
+
+bool
+CryptoProfile::IsMicrocontroller() const
+{
+    return m_isMicrocontroller;
+}
+
 std::optional<Time>
 CryptoProfile::FindGiven(CryptoOperation operation, uint64_t size) const
 {
@@ -181,7 +198,7 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
     : m_digest(file.GetDigest())
 {
     const std::initializer_list<std::string_view> keys = // helper/network reads the last two
-        {"name", "description", "library", "date", "quantiles", "operations", "energy", "tcp"};
+        {"name", "description", "library", "date", "microcontroller", "quantiles", "operations", "energy", "tcp"};
     const auto root = file.GetRoot(keys);
     m_name = root.Get("name").GetText();
     m_description = root.Get("description").GetText();
@@ -207,6 +224,15 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
         }
     }
     const auto timed = lender ? lender->GetRoot(keys) : root;
+    if (const auto mark = (root.Find("microcontroller") ? root : timed).Find("microcontroller"))
+    {
+        const auto flag = quantity::ParseFlag(mark->value.text);
+        if (!flag.has_value())
+        {
+            mark->Refuse("true or false");
+        }
+        m_isMicrocontroller = *flag;
+    }
     const auto library = timed.Get("library").GetText();
     const auto quantiles = timed.Get("quantiles");
     m_levels = quantiles.GetAscending();
@@ -418,7 +444,7 @@ CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile
 {
     if (const auto given = FindGiven(operation, size))
     {
-        return *given;
+        return ScaleTime(*given, m_factor);
     }
     const auto index = static_cast<std::size_t>(operation);
     const auto& rows = (*m_rows)[index];
@@ -439,13 +465,13 @@ CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile
         const auto& row = rows.front();
         cost = (row.fixed + row.perByte * static_cast<double>(size)) * GetFactor(row, quantile);
     }
-    return NanoSeconds(static_cast<uint64_t>(std::llround(cost)));
+    return NanoSeconds(static_cast<uint64_t>(std::llround(cost * m_factor)));
 }
 
 Time
 CryptoProfile::GetTlsRemainder(CryptoOperation part, double quantile) const
 {
-    if (m_charged)
+    if (m_charged && !FindGiven(part, 0))
     {
         m_charged->Add(part);
     }

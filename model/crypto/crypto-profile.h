@@ -223,6 +223,7 @@ class ChargedOperations
  *     description: TEXT          the machine
  *     library: TEXT              library and version
  *     date: YYYY-MM-DD
+ *     microcontroller: true      optional: see IsMicrocontroller
  *     quantiles: [q, ...]        in (0, 1), ascending: where the factors below are taken
  *     operations:
  *       rsa-keygen:              likewise rsa-oaep-encrypt, rsa-oaep-decrypt, modexp
@@ -238,7 +239,7 @@ class ChargedOperations
  * profile's.
  *
  * `operations: NAME` takes the quantiles and operations of the shipped profile of that name, as
- * estimates. `extends: NAME` takes all that the file does not have from that shipped profile.
+ * estimates, and whether it is a microcontroller. `extends: NAME` takes all that the file does not have from that shipped profile.
  *
  * A profile whose `library` begins with OpenSSL, and that lacks the remainder of a TLS handshake,
  * gets an estimate: a measured multiple of its own operations.
@@ -264,9 +265,15 @@ class CryptoProfile
      * operation of a profile are left out
      * @return a copy in which they replace the profile's. They have no spread, their origin is
      * GIVEN, and they are not recorded. A given ecdsa-p256-verify also replaces the verification
-     * that the profile's x509-verify includes. The remainder of a TLS handshake stays as it is.
+     * that the profile's x509-verify includes. The remainder of a TLS handshake changes only by
+     * its own names, such as tls-client-full.
      */
     CryptoProfile WithGivenCosts(const std::map<std::string, Time>& given) const;
+
+    /// @return a copy in which each cost, also a given one, is @p factor times as long.
+    CryptoProfile Scaled(double factor) const;
+
+    bool IsMicrocontroller() const; //!< @return whether the machine is too small for Linux
 
     const std::string& GetName() const;
     const std::string& GetDescription() const; //!< the machine
@@ -348,6 +355,8 @@ class CryptoProfile
     std::string m_library;
     std::string m_date;
     std::string m_digest;
+    bool m_isMicrocontroller{false};
+    double m_factor{1}; //!< of Scaled
     std::vector<double> m_levels;         //!< quantiles at which the factors are given, ascending
     std::shared_ptr<const Rows> m_rows;
     std::shared_ptr<const GivenTimes> m_given;    //!< null: there are none

@@ -11,10 +11,13 @@ import re
 ADDED_ROWS = re.compile(rb"(?m)^  ec-p256-multiply:.*\n(?: .*\n)*")
 # The names of the libraries in a shipped host profile's rows.
 ROW_LIBRARIES = re.compile(rb"(?m)^    +library: .*\n|(?<=\], )library: [^,]*, ")
+# The mark of a microcontroller, which only refuses servers there.
+MICROCONTROLLER = re.compile(rb"(?m)^microcontroller: true\n")
 
 
 def list_former_contents(content: bytes) -> list[bytes]:
     """Return the contents that a profile's file may have had with the same costs."""
-    without_libraries = ROW_LIBRARIES.sub(b"", content)
-    texts = [content, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
+    unmarked = MICROCONTROLLER.sub(b"", content)
+    without_libraries = ROW_LIBRARIES.sub(b"", unmarked)
+    texts = [content, unmarked, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
     return texts[1:] + [text.split(b"\nmeasured:")[0] + b"\n" for text in texts]
