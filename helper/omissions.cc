@@ -6,7 +6,6 @@
 
 #include "omissions.h"
 
-#include "ns3/broker-omissions.h"
 #include "ns3/energy-figures.h"
 #include "ns3/link-omissions.h"
 #include "ns3/network-description.h"
@@ -49,18 +48,8 @@ class LazyNetwork
 
 /// doc/tcp.rst and doc/trust.rst
 void
-CheckMqtt(const ScenarioPoint& point, const OfferedLoad& load, OmissionList& omissions)
+CheckMqtt(const ScenarioPoint& point, OmissionList& omissions)
 {
-    // Whether the payloads of other sections pass the broker, only a run tells.
-    const auto getsLargeMessages = [](const auto& nodes) {
-        return nodes.first.starts_with("traffic.subscribers") &&
-               nodes.second.largestMessage > WEBSOCKET_CHUNK;
-    };
-    if (point.GetFlag("mqtt.webSocket") &&
-        std::any_of(load.nodes.begin(), load.nodes.end(), getsLargeMessages))
-    {
-        omissions.Add(point, "mqtt.webSocket", WEBSOCKET_STALLS);
-    }
     if (point.GetText("mqtt.mosquitto") == "2.0.16" &&
         point.GetCount("mqtt.maxQueuedMessages") == 0)
     {
@@ -76,7 +65,6 @@ void
 CheckHosts(const ScenarioPoint& point, OmissionList& omissions)
 {
     const auto& placements = point.Get<NetworkSettings>().hosts;
-    const bool saves = point.Has("mqtt") && point.GetFlag("mqtt.persistence");
     for (const auto& host : point.GetEntries("hosts"))
     {
         if (host.GetNumber("speed") != 1 && !host.Find("power.busy") &&
@@ -99,14 +87,12 @@ CheckHosts(const ScenarioPoint& point, OmissionList& omissions)
         const auto& nodes = point.GetNodeNames();
         if (std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
                 const auto* set = point.Get<NodePlan>().Find(node);
-                return set && ((saves && set->role == "broker") || set->role == "queue") &&
-                       placement->nodes.Matches(node);
+                return set && set->role == "queue" && placement->nodes.Matches(node);
             }))
         {
-            omissions.Add(
-                host,
-                "disk",
-                "the disks of MQTT and queue brokers. Their saving and loading take no time");
+            omissions.Add(host,
+                          "disk",
+                          "the disk of a queue broker. Its appending and loading take no time");
         }
     }
 }
@@ -231,7 +217,7 @@ Omissions::Check(const ScenarioPoint& point)
     }
     if (point.Has("mqtt"))
     {
-        rules::CheckMqtt(point, load, m_list);
+        rules::CheckMqtt(point, m_list);
     }
     rules::CheckHosts(point, m_list);
     rules::CheckSharedMachines(point, network, m_list);

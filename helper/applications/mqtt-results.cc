@@ -33,6 +33,7 @@ MqttResults::AddBroker(const Ptr<Installation>& installation)
     auto source = ProgramResults::MakeSource(*installation);
     source.memory = [broker] { return broker->GetMemory(); };
     source.isSampled = true;
+    source.disk = broker->GetDisk();
     m_results.Watch(installation, "mqtt", source);
     const auto& profile = broker->GetProfile();
     m_results.AddCosts({0, "broker", "", "", "", profile.GetName(), profile.GetDigest()},

@@ -86,7 +86,7 @@ BrokerSettings::RefusesKeepAlive() const
 }
 
 void
-BrokerSettings::Configure(MqttBroker& broker, const std::string& name, bool takesFaults) const
+BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
 {
     if (const auto limits = GetRateLimits(name))
     {
@@ -118,14 +118,6 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name, bool take
     }
     const auto options = CreateObject<MqttBrokerOptions>();
     m_point.Configure(*options, "mqtt");
-    const auto& faults = m_point.GetNodeFaults();
-    const auto restartsIt = [&name](const NodeFault& fault) {
-        return fault.EndsPrograms() && NodeSelection({fault.node}).Matches(name);
-    };
-    if (!takesFaults && std::none_of(faults.begin(), faults.end(), restartsIt))
-    {
-        options->autosaveChanges = 0; // no snapshot is ever loaded
-    }
     broker.SetAttribute("Options", PointerValue(options));
     broker.SetAttribute("ReceiveMaximum", UintegerValue(GetReceiveMaximum(m_point)));
     if (m_point.FindText("mqtt.brokerNoDelay") == "true")

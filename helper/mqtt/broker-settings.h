@@ -42,8 +42,7 @@ class BrokerSettings
     bool RefusesKeepAlive() const;
 
     /// @param broker has all attributes that keys of `mqtt` stand for @param name of its node
-    /// @param takesFaults whether a script or a plug-in may add faults to those of the scenario
-    void Configure(MqttBroker& broker, const std::string& name, bool takesFaults) const;
+    void Configure(MqttBroker& broker, const std::string& name) const;
 
     static uint16_t GetReceiveMaximum(const ScenarioPoint& point); //!< of a configured broker
 

@@ -9,7 +9,6 @@
 #include "ns3/bridge-settings.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/broker-events.h"
-#include "ns3/broker-omissions.h"
 #include "ns3/broker-settings.h"
 #include "ns3/broker-waits.h"
 #include "ns3/carrier-nat.h"
@@ -19,6 +18,7 @@
 #include "ns3/mqtt-network.h"
 #include "ns3/network-description.h"
 #include "ns3/network-section.h"
+#include "ns3/omission-recorder.h"
 #include "ns3/partition.h"
 #include "ns3/partitioning.h"
 #include "ns3/scenario-outline.h"
@@ -57,6 +57,19 @@ WatchWindow(LoadRecorder& load,
     load.WatchLoad("window", node, role, [client] {
         return ResourceLoad{Time(), client->GetWindowWait()};
     });
+}
+
+void
+WarnOfLoadAverages(MqttBroker& broker, OmissionRecorder& omissions)
+{
+    const auto check = [&omissions](const std::string& /* client */, const std::string& filter) {
+        if (filter.starts_with(OmissionList::LOAD_AVERAGE_TOPICS))
+        {
+            omissions.Add("", OmissionList::LOAD_AVERAGES);
+        }
+    };
+    broker.TraceConnectWithoutContext("Subscribed",
+                                      MakeSink<const std::string&, const std::string&>(check));
 }
 
 /// @return for each broker, the key that relieves the window of its clients' own messages.
@@ -216,11 +229,8 @@ MqttPart::Install(int64_t stream)
     m_mqtt->FixClientFactory();
     m_mqtt->SetJitterStreams(stream + BROKER_STREAMS);
     m_settings = std::make_shared<const BrokerSettings>(m_network.scenario);
-    const bool takesFaults =
-        m_network.faults.IsOpen() || m_network.scenario.GetParts().Has("faultSchedule");
-    m_mqtt->SetBrokerWatcher([this, takesFaults](MqttBroker& broker, const auto& name) {
-        m_settings->Configure(broker, name, takesFaults);
-    });
+    m_mqtt->SetBrokerWatcher(
+        [this](MqttBroker& broker, const auto& name) { m_settings->Configure(broker, name); });
     m_mqtt->InstallBroker(m_network.topology);
     m_outages->Watch(m_network.faults);
     if (NeedsTracker())
@@ -286,14 +296,6 @@ MqttPart::Finish()
     for (const auto& events : m_events)
     {
         events->Finish();
-    }
-    for (const auto& broker : m_mqtt->GetBrokers())
-    {
-        if (broker.program)
-        {
-            const Host& host = *broker.environment.machine.host;
-            CheckWebSocketLoad(m_network.scenario, host, *m_network.omissions);
-        }
     }
     if (m_tracker)
     {
@@ -503,7 +505,7 @@ MqttPart::Watch(std::size_t number)
         m_events.back()->Watch(broker.backlog);
     }
     m_network.connections.Watch(broker.program, environment.name);
-    WatchBrokerOmissions(m_network.scenario, *broker.program, *m_profile, *m_network.omissions);
+    WarnOfLoadAverages(*broker.program, *m_network.omissions);
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,
                                                "broker",
@@ -512,6 +514,7 @@ MqttPart::Watch(std::size_t number)
         return program->GetMemory() + (isFirst ? mqtt->GetExtensionMemory() : 0);
     };
     source.isSampled = true;
+    source.disk = broker.program->GetDisk();
     m_network.resources->Watch(source);
     auto& windows = m_events.back()->GetWindows();
     SetWindowKeys(windows, number, m_network.scenario, *m_settings, *m_mqtt);

@@ -31,9 +31,6 @@ class OmissionList
   public:
     static constexpr const char* LOAD_AVERAGES = "the broker's load averages. It publishes none";
     static constexpr const char* LOAD_AVERAGE_TOPICS = "$SYS/broker/load"; //!< their prefix
-    static constexpr const char* WEBSOCKET_CPU =
-        "the CPU time of WebSocket. A real broker is slower than this with large messages, and "
-        "saturates at a lower load";
 
     void Add(const ScenarioLocation& location, const std::string& key, const std::string& text);
     void Add(const ScenarioFields& map, const std::string& field, const std::string& text);
