@@ -92,9 +92,9 @@ ReadHost(ScenarioFields& fields,
                       "the nodes of this host, because its name is not a role (" +
                           ListNames(names) + ")");
     }
-    if (fields.FindWritten("disk") && !hasLedger)
+    if (fields.FindWritten("disk") && !hasLedger && !parts.Has("mqtt"))
     {
-        fields.Refuse("disk", "no disk, which only nodes of a ledger use", "disk");
+        fields.Refuse("disk", "no disk, which only brokers and the nodes of a ledger use", "disk");
     }
     host.nodes = host.isRole ? NodeSelection(role->globs) : fields.GetNodes("nodes");
     host.location = fields.GetLocation("nodes");
@@ -116,7 +116,7 @@ ReadHost(ScenarioFields& fields,
     host.speed = fields.GetNumber("speed");
     host.shared = fields.GetFlag("shared");
     host.isFair = fields.GetText("scheduling") == "fair";
-    host.hasDisk = hasLedger;
+    host.hasDisk = hasLedger || fields.FindWritten("disk");
     fields.Take("disk.syncLatency", &ScenarioFields::GetTime, host.disk.syncLatency);
     fields.Take("disk.syncCost", &ScenarioFields::GetTime, host.disk.syncCost);
     fields.Take("disk.writeBandwidth", &ScenarioFields::GetRate, host.disk.writeBandwidth);

@@ -349,9 +349,9 @@ DescribeNetwork()
             "All other hosts default to fifo.")
             .WithChoices({"fifo", "fair"}).AsLimit(),
         Structure("hosts.*.disk", Shape::MAP, "a map",
-            "The host's disk, which peers, orderers, the message queue and the object store use. "
-            "This key requires a scenario with a ledger. A cost profile (fabric.costs) can change "
-            "the disk's defaults.").Optional(),
+            "The host's disk, which peers, orderers, MQTT brokers with mqtt.persistence, the message "
+            "queue and the object store use. A cost profile (fabric.costs) can change the disk's "
+            "defaults.").Optional(),
         Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional()
             .AsCost("latency of a disk sync").RelievedBy(Relief::HALVING).Needs(DiskUser()),
         Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional()

@@ -42,8 +42,8 @@ DescribeTraffic()
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
             "subscriber2 … The key network.trunk configures the subscribers' links. Default: one "
-            "node that subscribes to all topics, or none if gateways without platform.providers "
-            "forward the messages."),
+            "node that subscribes to all topics at the publishers' highest QoS, or none if gateways "
+            "without platform.providers forward the messages."),
         Own("traffic.subscribers[].count", Form::COUNT, "1",
             "Number of nodes in the group.").UpTo(100'000).AsSetting("number of subscribers")
             .AsLoad(),

@@ -44,6 +44,15 @@ const std::string SUBSCRIBERS = "traffic.subscribers";
 const std::string DURATION = "traffic.duration";
 const std::string NODE = "{node}";
 
+/// @return whether the scenario says nothing of a group of subscribers, except perhaps its size.
+bool
+IsDefaultSubscriber(const ScenarioFields& entry)
+{
+    return std::ranges::none_of(entry.GetValue().entries, [&entry](const ScenarioEntry& field) {
+        return field.key != "count" && entry.FindWritten(field.key);
+    });
+}
+
 SubscriberGroup
 ReadSubscribers(ScenarioFields& entry, const std::string& qos)
 {
@@ -581,10 +590,12 @@ TrafficSettings
 ReadTraffic(const ScenarioFields& scenario, const std::string& qos, bool mayBeIncomplete)
 {
     TrafficSettings traffic;
+    std::string highestQos = qos;
     const bool arePublishersRead = scenario.AttemptEach(PUBLISHERS, [&](ScenarioFields& entry) {
         entry.SetDefault("qos", qos);
         auto& group = traffic.publishers.emplace_back();
         group.Read(entry);
+        highestQos = std::max(highestQos, entry.GetText("qos"));
         // With its number, a node's name fits a certificate: 64 characters (RFC 5280, A.1).
         static const TextPattern word("[A-Za-z][A-Za-z0-9_-]*");
         if (const auto name = entry.FindText("name");
@@ -599,7 +610,8 @@ ReadTraffic(const ScenarioFields& scenario, const std::string& qos, bool mayBeIn
         }
     });
     scenario.ReadEach(SUBSCRIBERS, [&](ScenarioFields& entry) {
-        traffic.subscribers.push_back(ReadSubscribers(entry, qos));
+        const auto& level = IsDefaultSubscriber(entry) ? highestQos : qos;
+        traffic.subscribers.push_back(ReadSubscribers(entry, level));
     });
     if (!arePublishersRead)
     {
