@@ -525,6 +525,27 @@ PYBIND11_MODULE(_core, m)
             py::arg("key"),
             "The file and the line at which a key is written, or could be.",
             Locked())
+        .def("find_unhonored",
+             &Scenario::FindUnhonored,
+             "The errors that refuse a run: the user's own values that no point would simulate.",
+             Locked())
+        .def("refuse_unhonored",
+             &Scenario::RefuseUnhonored,
+             "Raises the errors of find_unhonored, if there are any.",
+             Locked())
+        .def(
+            "locate_own",
+            [](const Scenario& scenario, const std::string& map, const std::string& name) {
+                const auto* entries = scenario.GetPoint().FindWritten(map);
+                const auto* value = entries ? entries->Find(name) : nullptr;
+                return value && scenario.IsUsersOwn(value->location)
+                           ? std::optional(std::pair(value->location.file, value->location.line))
+                           : std::nullopt;
+            },
+            py::arg("map"),
+            py::arg("name"),
+            "The file and the line of a map's entry; None unless the user has written it.",
+            Locked())
         .def("has", &Scenario::Has, py::arg("part"), Locked())
         .def("at_point", &Scenario::AtPoint, py::arg("values"), Locked())
         .def("to_yaml", &Scenario::ToYaml, Locked())

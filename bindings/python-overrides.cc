@@ -16,6 +16,7 @@
 #include "ns3/key-places.h"
 #include "ns3/key-relief.h"
 #include "ns3/scenario-migration.h"
+#include "ns3/scenario-notation.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
@@ -77,6 +78,16 @@ BindQuantities(py::module_& module)
         py::arg("text"),
         "Any quantity, such as 5ms, 3 mA or 10 years; None if the text is none.");
     module.def(
+        "explain_notation",
+        [](const std::string& text) {
+            return ExplainNotation(text, [](const std::string& meant) {
+                const auto read = quantity::Parse(meant);
+                return read && read->unit;
+            });
+        },
+        py::arg("text"),
+        "How to write a quantity such as 100 KBps; empty if its meaning is unknown.");
+    module.def(
         "find_missing_unit",
         [](const std::string& key,
            const std::vector<std::string>& values,
@@ -87,7 +98,7 @@ BindQuantities(py::module_& module)
         py::arg("key"),
         py::arg("values"),
         py::arg("source"),
-        "The warning about a list such as 10,50,100KB; None if it needs none.");
+        "The error of a list such as 10,50,100KB; None if it has one reading.");
 }
 
 void

@@ -19,6 +19,7 @@ RunScenario(const Scenario& scenario,
             const std::string& folder,
             const RunTraces& traces)
 {
+    scenario.RefuseUnhonored();
     if (!scenario.GetAxes().empty()) // only a point is checked, and has all its nodes
     {
         return RunScenario(scenario.AtPoint({}), run, folder, traces);

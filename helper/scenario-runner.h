@@ -34,6 +34,7 @@ namespace iotledger
  * @param run number of the run: the same seed and run give the same files
  * @param folder where the files go; it exists
  * @param traces what else is written there
+ * @throws ScenarioError with the errors of Scenario::FindUnhonored
  * @throws RunError if the run came to no result, std::runtime_error if a file cannot be written
  */
 RunStatistics RunScenario(const Scenario& scenario,

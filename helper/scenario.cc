@@ -6,6 +6,7 @@
 
 #include "scenario.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/error-list.h"
 #include "ns3/hidden-passwords.h"
 #include "ns3/input-file.h"
@@ -26,6 +27,7 @@
 #include "ns3/unused-values.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <iterator>
 #include <stdexcept>
 #include <utility>
@@ -59,14 +61,45 @@ AddReview(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
     }
 }
 
-/// @return what migrates each file of a scenario. @param warnings gets those of the migrations
-FileMigration
-MigrateInto(std::vector<Diagnostic>& warnings)
+/// @return whether a file is in the folder of the shipped scenarios, which is next to the schema.
+bool
+IsAmongShippedScenarios(const std::string& file)
 {
-    return [&warnings](ScenarioValue& file) { warnings.append_range(MigrateScenario(file)); };
+    std::error_code ignored;
+    const auto folder = std::filesystem::absolute(file, ignored).parent_path();
+    return folder.filename() == "scenarios" &&
+           std::filesystem::exists(folder / "../schema/scenario.schema.json", ignored);
+}
+
+/// @return whether @p others have a diagnostic of the same kind about the same place.
+bool
+HasSamePlace(const std::vector<Diagnostic>& others, const Diagnostic& one)
+{
+    return std::ranges::any_of(others, [&one](const Diagnostic& other) {
+        return other.code == one.code && other.location == one.location && other.key == one.key;
+    });
 }
 
 } // namespace
+
+/// What the files of a scenario have shown while they were read.
+struct Scenario::Reading
+{
+    std::vector<Diagnostic> warnings;  //!< of the migrations
+    std::set<std::string> storedFiles; //!< that have the key `format`
+
+    /// @return what migrates each file, and fills this.
+    FileMigration Migrate()
+    {
+        return [this](ScenarioValue& file) {
+            if (file.Find("format"))
+            {
+                storedFiles.insert(file.location.file);
+            }
+            warnings.append_range(MigrateScenario(file));
+        };
+    }
+};
 
 ScenarioOverride
 ScenarioOverride::Parse(const std::string& setting, const std::string& source)
@@ -145,6 +178,7 @@ Scenario::Scenario(ScenarioValue written, KnownPasswords known)
     {
         unused.AddRemainingPoints(m_written);
     }
+    m_unhonored = unused.GetUnhonored();
     const auto untaken = unused.GetDiagnostics(m_diagnostics);
     m_diagnostics.insert(m_diagnostics.end(), untaken.begin(), untaken.end());
     for (const auto* more :
@@ -158,40 +192,128 @@ Scenario::Scenario(ScenarioValue written, KnownPasswords known)
 Scenario
 Scenario::Load(const std::string& path, const ScenarioOverrides& overrides)
 {
-    std::vector<Diagnostic> warnings;
-    auto written = ReadScenarioFile(path, MigrateInto(warnings));
-    return FromRead(std::move(written), std::move(warnings), overrides);
+    Reading reading;
+    auto written = ReadScenarioFile(path, reading.Migrate());
+    return FromRead(std::move(written), std::move(reading), overrides);
 }
 
 Scenario
 Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
-    std::vector<Diagnostic> warnings;
-    auto written = ReadScenarioFile(path, MigrateInto(warnings));
+    Reading reading;
+    auto written = ReadScenarioFile(path, reading.Migrate());
     written.Inherit(ReadScenarioYaml(yaml, {source, 0}));
-    return FromRead(std::move(written), std::move(warnings), overrides);
+    return FromRead(std::move(written), std::move(reading), overrides);
 }
 
 Scenario
 Scenario::Parse(const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
-    std::vector<Diagnostic> warnings;
-    auto written = ReadScenarioText(yaml, source, MigrateInto(warnings));
-    return FromRead(std::move(written), std::move(warnings), overrides);
+    Reading reading;
+    auto written = ReadScenarioText(yaml, source, reading.Migrate());
+    return FromRead(std::move(written), std::move(reading), overrides);
 }
 
 Scenario
-Scenario::FromRead(ScenarioValue written,
-                   std::vector<Diagnostic> warnings,
-                   const ScenarioOverrides& overrides)
+Scenario::FromWritten(ScenarioValue written, const ScenarioOverrides& overrides)
+{
+    return FromRead(std::move(written), {}, overrides);
+}
+
+Scenario
+Scenario::FromRead(ScenarioValue written, Reading reading, const ScenarioOverrides& overrides)
 {
     if (const auto warning = CheckStoredSweep(written))
     {
-        warnings.push_back(*warning);
+        reading.warnings.push_back(*warning);
     }
-    auto scenario = FromWritten(std::move(written), overrides);
-    scenario.SetFileWarnings(std::move(warnings));
+    const auto file = written.location.file;
+    const auto unchanged = overrides.empty() ? nullptr : std::make_shared<ScenarioValue>(written);
+    auto scenario = Validate(std::move(written), overrides);
+    scenario.m_file = unchanged;
+    if (!reading.storedFiles.contains(file) && !FindResultRecord(file))
+    {
+        scenario.m_ownSources.insert(file);
+    }
+    scenario.Adopt(overrides);
+    scenario.SetFileWarnings(std::move(reading.warnings));
     return scenario;
+}
+
+void
+Scenario::Adopt(const ScenarioOverrides& overrides)
+{
+    for (const auto& change : overrides)
+    {
+        if (!change.isDefault)
+        {
+            m_ownSources.insert(change.source);
+        }
+    }
+    ErrorList errors;
+    PartialScenario partial;
+    for (const auto& found : m_diagnostics)
+    {
+        const bool isAmbiguous = found.code == DiagnosticCode::MISSING_UNIT ||
+                                 found.code == DiagnosticCode::ASSUMED_UNIT;
+        if (isAmbiguous && IsUsersOwn(found.location))
+        {
+            errors.Add(found);
+        }
+        else
+        {
+            partial.warnings.push_back(found);
+        }
+    }
+    if (!errors.IsEmpty())
+    {
+        partial.keys = m_point->ScenarioTree::Print();
+        throw InvalidScenario(errors.Get(), std::move(partial));
+    }
+}
+
+bool
+Scenario::IsUsersOwn(const ScenarioLocation& location) const
+{
+    return m_ownSources.contains(location.file);
+}
+
+std::vector<Diagnostic>
+Scenario::FindUnhonored() const
+{
+    auto found = m_unhonored;
+    std::erase_if(found, [this](const Diagnostic& one) { return !IsUsersOwn(one.location); });
+    if (m_file && !found.empty())
+    {
+        try
+        {
+            const auto ofFile = Scenario(*m_file, {}).m_unhonored;
+            const auto& file = m_file->location.file;
+            std::erase_if(found, [&](const Diagnostic& one) {
+                return one.location.file == file && !HasSamePlace(ofFile, one) &&
+                       (one.code != DiagnosticCode::LATE_FAULT || IsAmongShippedScenarios(file));
+            });
+        }
+        catch (const ScenarioError&) // NOLINT(bugprone-empty-catch)
+        {
+            // The file is no scenario without its overrides, so it has no use for a value either.
+        }
+    }
+    ErrorList errors;
+    for (const auto& error : found)
+    {
+        errors.Add(error);
+    }
+    return errors.Get();
+}
+
+void
+Scenario::RefuseUnhonored() const
+{
+    if (const auto errors = FindUnhonored(); !errors.empty())
+    {
+        throw ScenarioError(errors);
+    }
 }
 
 void
@@ -203,7 +325,7 @@ Scenario::SetFileWarnings(std::vector<Diagnostic> warnings)
 }
 
 Scenario
-Scenario::FromWritten(ScenarioValue written, const ScenarioOverrides& overrides)
+Scenario::Validate(ScenarioValue written, const ScenarioOverrides& overrides)
 {
     auto [keys, errors] = ApplyOverrides(written, overrides);
     std::transform(errors.begin(), errors.end(), errors.begin(), HideSecrets);
@@ -242,7 +364,10 @@ Scenario::SetAll(const ScenarioOverrides& overrides)
 {
     auto written = m_written;
     RevealPasswords(written, m_point->Get<KnownPasswords>());
-    auto changed = FromWritten(std::move(written), overrides);
+    auto changed = Validate(std::move(written), overrides);
+    changed.m_file = m_file ? m_file : std::make_shared<const ScenarioValue>(m_written);
+    changed.m_ownSources = m_ownSources;
+    changed.Adopt(overrides);
     changed.SetFileWarnings(m_fileWarnings);
     *this = std::move(changed);
 }
@@ -270,7 +395,16 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
     }
     ValuesByType cache;
     KeyEditor(written, cache).SetPoint(point.entries);
-    return Scenario(std::move(written), m_point->Get<KnownPasswords>());
+    Scenario single(std::move(written), m_point->Get<KnownPasswords>());
+    // What another point takes is no mistake at this one, whatever is set afterwards.
+    std::erase_if(single.m_unhonored,
+                  [this](const Diagnostic& one) { return !HasSamePlace(m_unhonored, one); });
+    if (!single.m_unhonored.empty())
+    {
+        single.m_ownSources = m_ownSources;
+        single.m_file = m_file;
+    }
+    return single;
 }
 
 std::string

@@ -139,6 +139,22 @@ class Scenario
 
     const std::vector<std::string>& GetWarnings() const; //!< @return a line for each of them
 
+    /**
+     * @return the errors that refuse a run: the costs, hosts, links, brokers and transports that no
+     * node takes at any point, and the faults that are due after the end. They are not thrown when
+     * the scenario is made, because a key that is set later may resolve them.
+     *
+     * Only values of the user's own file and of overrides count, and not those of included,
+     * imported or stored files. A value of the file that only an override leaves unused does not
+     * count either, unless it is a fault and the file is not a shipped one.
+     */
+    std::vector<Diagnostic> FindUnhonored() const;
+
+    void RefuseUnhonored() const; //!< @throws ScenarioError with the errors of FindUnhonored
+
+    /// @return whether a location is in the user's own file, or in an override.
+    bool IsUsersOwn(const ScenarioLocation& location) const;
+
     const std::vector<SweepAxis>& GetAxes() const;
     uint32_t GetRepetitions() const;
 
@@ -164,11 +180,19 @@ class Scenario
     /// @param known the passwords that @p written has in their hidden form
     Scenario(ScenarioValue written, KnownPasswords known);
 
+    struct Reading;
+
     /// Does what FromWritten does, for a scenario that has just been read.
-    /// @param warnings of reading it
     static Scenario FromRead(ScenarioValue written,
-                             std::vector<Diagnostic> warnings,
+                             Reading reading,
                              const ScenarioOverrides& overrides);
+
+    /// Applies overrides and validates, without regard to who has written a value.
+    static Scenario Validate(ScenarioValue written, const ScenarioOverrides& overrides);
+
+    /// Takes the values of some overrides for the user's own.
+    /// @throws ScenarioError if one of the user's own values has two readings
+    void Adopt(const ScenarioOverrides& overrides);
 
     void SetFileWarnings(std::vector<Diagnostic> warnings);
 
@@ -179,6 +203,9 @@ class Scenario
     std::vector<Diagnostic> m_diagnostics;
     std::vector<std::string> m_warnings; //!< their lines
     std::vector<Diagnostic> m_fileWarnings;  //!< of the file as it was read; overrides keep them
+    std::vector<Diagnostic> m_unhonored;     //!< whoever has written them
+    std::set<std::string> m_ownSources;      //!< the user's file, and the sources of overrides
+    std::shared_ptr<const ScenarioValue> m_file; //!< before the first override; null: there is none
     mutable std::string m_sweepYaml;         //!< what ToYaml has returned for a sweep
 };
 

@@ -6,14 +6,19 @@
 
 #include "unused-values.h"
 
+#include "ns3/key-editor.h"
 #include "ns3/name-list.h"
 #include "ns3/network-description.h"
+#include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/sweep-points.h"
+#include "ns3/text-format.h"
 #include "ns3/value-takers.h"
 
 #include <algorithm>
+#include <array>
+#include <ranges>
 #include <tuple>
 
 namespace ns3
@@ -34,14 +39,65 @@ RemoveBrackets(std::string key)
     return key;
 }
 
+/// @return the key that a warning is about, also if the sweep sets it.
+std::string
+GetWarnedKey(const Diagnostic& warning)
+{
+    return warning.key.starts_with("sweep.") ? warning.key.substr(6) : warning.key;
+}
+
 /// @return whether another warning says that the key of @p unused, or its map, has no effect.
 bool
 IsSaidAlready(const Diagnostic& unused, const Diagnostic& other)
 {
-    const auto name = [](const Diagnostic& warning) {
-        return RemoveBrackets(IsWithin(warning.key, "sweep") ? warning.key.substr(6) : warning.key);
-    };
-    return other.code == DiagnosticCode::NO_EFFECT && IsWithin(name(unused), name(other));
+    return other.code == DiagnosticCode::NO_EFFECT &&
+           IsWithin(RemoveBrackets(GetWarnedKey(unused)), RemoveBrackets(GetWarnedKey(other)));
+}
+
+/// @return whether a key is a cost, or describes a host, a link, a bridged broker or a transport.
+bool
+DescribesSystem(const ScenarioKey& key)
+{
+    const auto hasKey = [&key](const char* map) { return IsWithin(key.GetName(), map); };
+    return std::ranges::any_of(key.GetFactors(), &KeyFactor::isCost) ||
+           std::ranges::any_of(
+               std::array{"network", "hosts", "crypto", "mqtt.bridge", "authentication.transport"},
+               hasKey);
+}
+
+/// @return whether a point's own warning says that a part of the described system is left out.
+bool
+LeavesSystemOut(const Diagnostic& warning, const ScenarioPoint& point)
+{
+    const auto name = GetWarnedKey(warning);
+    const auto* key = ScenarioSchema::Find(ToSchemaName(name));
+    if (warning.code == DiagnosticCode::UNKNOWN_NODE)
+    {
+        return IsWithin(name, "wifi") || (key && DescribesSystem(*key)) || IsWithin(name, "hosts");
+    }
+    if (warning.code != DiagnosticCode::NO_EFFECT || !key)
+    {
+        return warning.code == DiagnosticCode::NO_EFFECT && name == "network.tls";
+    }
+    if (!DescribesSystem(*key) || key->GetConditions().empty() ||
+        key->GetName().find_first_of("[*") != std::string::npos)
+    {
+        return false;
+    }
+    // Further conditions are switches within a part that exists. One that asks for a zero names a
+    // key that overrides this one.
+    const auto& first = key->GetConditions().front();
+    const auto& [other, value, isExcluded] = first.front();
+    return key->FindUnmet(point.GetValue()) == &first &&
+           (isExcluded || (value != "0" && value != "0s"));
+}
+
+void
+SortByPlace(std::vector<Diagnostic>& diagnostics)
+{
+    std::ranges::stable_sort(diagnostics, {}, [](const Diagnostic& one) {
+        return std::make_tuple(!IsWithin(one.key, "sweep"), one.location.file, one.location.line);
+    });
 }
 
 } // namespace
@@ -108,7 +164,7 @@ class UnusedValues::PointCheck
             for (const auto& entry : written->entries)
             {
                 place.name = entry.key;
-                CheckValue(key, entry.value, name + "." + entry.key, place);
+                CheckValue(key, entry.value, name + "." + entry.key, place, false);
             }
         }
         else if (written->IsScalar() || !written->items.empty() || !written->entries.empty())
@@ -118,7 +174,7 @@ class UnusedValues::PointCheck
                 written->IsScalar() && (IsDefault(key, text) || written->isFormerDefault);
             if (!isDefault || IsUsersOwn(*written) || FindAxis(name))
             {
-                CheckValue(key, *written, name, place);
+                CheckValue(key, *written, name, place, isDefault && !FindAxis(name));
             }
         }
     }
@@ -126,7 +182,8 @@ class UnusedValues::PointCheck
     void CheckValue(const ScenarioKey& key,
                     const ScenarioValue& value,
                     const std::string& name,
-                    const ValuePlace& place)
+                    const ValuePlace& place,
+                    bool isDefault)
     {
         const auto id = name + " " + place.label;
         if (m_values.m_taken.count(id) > 0)
@@ -156,6 +213,15 @@ class UnusedValues::PointCheck
             warning.value = value.text;
         }
         m_values.m_unused.try_emplace(id, warning);
+        const auto& roles = GetTakers().GetUse().roles;
+        const bool isOfIdleBroker =
+            IsWithin(name, "mqtt") && roles.contains("broker") && roles.at("broker").idle;
+        const bool isOfBridge = IsWithin(name, "mqtt.bridge"); // which exists; mosquitto ignores it
+        if (isDefault || disuse->isOverridden ||
+            !(isOfIdleBroker || (DescribesSystem(key) && !isOfBridge)))
+        {
+            m_values.m_harmless.insert(id);
+        }
     }
 
     /// @return whether a text is a default. Two keys of hosts have none that is the same for all.
@@ -245,18 +311,81 @@ UnusedValues::AddPoint(const ScenarioPoint& point)
     {
         check.CheckKey(key);
     }
+    AddIdleKeys(point);
+    AddFaults(point);
+}
+
+void
+UnusedValues::AddIdleKeys(const ScenarioPoint& point)
+{
+    auto idle = point.GetDiagnostics();
+    std::erase_if(idle, [&point](const auto& warning) { return !LeavesSystemOut(warning, point); });
+    if (!m_idleKeys)
+    {
+        m_idleKeys = idle;
+    }
+    std::erase_if(*m_idleKeys, [&idle](const Diagnostic& earlier) {
+        return std::ranges::none_of(idle, [&earlier](const Diagnostic& warning) {
+            return warning.key == earlier.key &&
+                   (warning.code == DiagnosticCode::NO_EFFECT || warning.value == earlier.value);
+        });
+    });
+}
+
+void
+UnusedValues::AddFaults(const ScenarioPoint& point)
+{
+    const auto faults = point.GetEntries("faults");
+    const auto errors = RunLength::FindLateFaults(point);
+    for (std::size_t place = 0; place < faults.size(); ++place)
+    {
+        const auto id = Format("faults[{}] {}", place, faults[place].GetText("type"));
+        if (!errors[place])
+        {
+            m_taken.insert(id);
+            m_late.erase(id);
+        }
+        else if (!m_taken.contains(id))
+        {
+            m_late.try_emplace(id, *errors[place]);
+        }
+    }
+}
+
+bool
+UnusedValues::IsAllTaken() const
+{
+    return m_unused.empty() && m_late.empty() && (!m_idleKeys || m_idleKeys->empty());
+}
+
+std::vector<Diagnostic>
+UnusedValues::GetUnhonored() const
+{
+    const auto idleKeys = m_idleKeys.value_or(std::vector<Diagnostic>());
+    auto found = idleKeys;
+    for (const auto& [id, unused] : m_unused)
+    {
+        const auto says = [&](const Diagnostic& other) { return IsSaidAlready(unused, other); };
+        if (!m_harmless.contains(id) && std::ranges::none_of(idleKeys, says))
+        {
+            found.push_back(unused);
+        }
+    }
+    found.append_range(m_late | std::views::values);
+    SortByPlace(found);
+    return found;
 }
 
 void
 UnusedValues::AddRemainingPoints(const ScenarioValue& written)
 {
-    if (m_unused.empty())
+    if (IsAllTaken())
     {
         return;
     }
     SweepPoints points(written);
     ValuesByType cache;
-    for (std::size_t point = 0; point < points.GetCount() && !m_unused.empty(); ++point)
+    for (std::size_t point = 0; point < points.GetCount() && !IsAllTaken(); ++point)
     {
         try
         {
@@ -284,14 +413,7 @@ UnusedValues::GetDiagnostics(const std::vector<Diagnostic>& others) const
             found.push_back(unused.second);
         }
     }
-    const auto order = [](const Diagnostic& warning) {
-        return std::make_tuple(!IsWithin(warning.key, "sweep"),
-                               warning.location.file,
-                               warning.location.line);
-    };
-    std::stable_sort(found.begin(), found.end(), [&](const auto& one, const auto& other) {
-        return order(one) < order(other);
-    });
+    SortByPlace(found);
     std::vector<Diagnostic> warnings;
     std::map<std::string, std::vector<std::size_t>> lines; // places in warnings, by reason
     for (const auto& warning : found)

@@ -179,6 +179,7 @@ main(int argc, char* argv[])
             overrides.push_back(ScenarioOverride::Parse(commandLine.GetExtraNonOption(i)));
         }
         const auto scenario = Scenario::Load(file, overrides);
+        scenario.RefuseUnhonored();
         Tell(scenario.GetWarnings());
         RunTraces traces;
         traces.hasAnimation = netanim;

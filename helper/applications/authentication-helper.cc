@@ -44,7 +44,6 @@ struct InstalledScheme
     PartyWiring wiring;
     PartnerChoice partners;
     std::vector<std::shared_ptr<AuthenticationParty>> starters{}; //!< of the first step, by place
-    std::vector<std::string> warnings{};
     AuthenticationRecorder* recorder{nullptr}; //!< null: the program records no results
 
     /// Starts an authentication. @param random of its owner
@@ -92,8 +91,6 @@ class AuthenticationResults : public ProgramResults::System
             scheme.recorder = &m_recorders.emplace_back(scheme.settings, nullptr);
             scheme.wiring.SetObserver(*scheme.recorder);
             m_wirings.push_back(scheme.wiring);
-            auto& warnings = m_results.warnings;
-            warnings.insert(warnings.end(), scheme.warnings.begin(), scheme.warnings.end());
         }
         m_results.Watch(installation, "authentication", ProgramResults::MakeSource(*installation));
     }
@@ -263,7 +260,7 @@ MakeStepCosts(const AuthenticationScheme& scheme,
     }
 }
 
-/// @return the warnings about the operations that a party computes, and about its given costs.
+/// @return the errors in the operations that a party computes, and in its given costs.
 std::vector<Diagnostic>
 ReviewPartyCosts(const AuthenticationScheme& scheme,
                  const std::string& party,
@@ -287,14 +284,14 @@ ReviewPartyCosts(const AuthenticationScheme& scheme,
             }
         }
     }
-    std::vector<Diagnostic> warnings;
+    std::vector<Diagnostic> errors;
     for (const auto& [name, time] : given)
     {
         names.insert(name);
         if (unused.count(name) > 0)
         {
             const auto meant = SuggestOperation(name, computed);
-            warnings.push_back(
+            errors.push_back(
                 Diagnostic::Because(DiagnosticCode::UNUSED_COST,
                                     {},
                                     party,
@@ -304,12 +301,12 @@ ReviewPartyCosts(const AuthenticationScheme& scheme,
     }
     for (const auto& name : names)
     {
-        if (const auto warning = FindAssumedUnit(name, {}, party))
+        if (const auto error = FindAssumedUnit(name, {}, party))
         {
-            warnings.push_back(*warning);
+            errors.push_back(*error);
         }
     }
-    return warnings;
+    return errors;
 }
 
 } // namespace
@@ -416,10 +413,9 @@ AuthenticationHelper::Install(const std::map<std::string, NodeContainer>& partie
                         partners});
     for (const auto& [party, given] : m_costs)
     {
-        for (const auto& warning : ReviewPartyCosts(m_scheme, party, given))
+        for (const auto& error : ReviewPartyCosts(m_scheme, party, given))
         {
-            scheme->warnings.push_back("AuthenticationHelper: " + warning.ToString());
-            std::cerr << "warning: " << scheme->warnings.back() << "\n";
+            NS_FATAL_ERROR("AuthenticationHelper: " << error.ToString());
         }
     }
 

@@ -157,7 +157,6 @@ DevicePart::Describe(RunStatistics& statistics) const
     std::map<std::string, std::set<std::string>> computed; // by group
     for (const auto& [users, costs] : m_costs)
     {
-        costs.AddWarnings(statistics.diagnostics);
         const auto operations = costs.ListOperations();
         computed[users.first].insert(operations.begin(), operations.end());
     }

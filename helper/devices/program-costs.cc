@@ -38,6 +38,10 @@ ProgramCosts::Charge(const DeviceNode::Counts& operations, Time time)
 {
     for (const auto& [name, count] : operations) // so that a wrong name charges nothing
     {
+        if (const auto error = m_costs.contains(name) ? std::nullopt : FindAssumedUnit(name))
+        {
+            throw std::invalid_argument(error->GetMessage());
+        }
         m_costs.try_emplace(name, name, m_profile, m_host.operations);
     }
     const auto add = [this](const std::string& name, uint64_t count, const Time& cost) {
@@ -83,21 +87,6 @@ std::vector<std::string>
 ProgramCosts::ListOperations() const
 {
     return ListKeys(m_costs);
-}
-
-void
-ProgramCosts::AddWarnings(std::vector<Diagnostic>& warnings) const
-{
-    std::set<std::string> warned; // a program may compute a length, and so name very many
-    for (const auto& [name, total] : m_totals)
-    {
-        const auto warning = FindAssumedUnit(name, {}, "devices." + m_group);
-        if (warning && warned.insert(OperationName(name).base).second &&
-            std::find(warnings.begin(), warnings.end(), *warning) == warnings.end())
-        {
-            warnings.push_back(*warning);
-        }
-    }
 }
 
 Time

@@ -41,14 +41,11 @@ class ProgramCosts
 
     /// Adds a computation to the totals.
     /// @return the time of @p operations plus @p time, on a core of speed 1
-    /// @throws UnknownOperation
+    /// @throws UnknownOperation, or std::invalid_argument for a data length without a unit
     Time Charge(const DeviceNode::Counts& operations, Time time);
 
     void AddRows(CsvTable& computations, uint64_t run) const;
     std::vector<std::string> ListOperations() const; //!< @return the names that were charged
-
-    /// Warns once of each operation whose data length a program has named without a unit.
-    void AddWarnings(std::vector<Diagnostic>& warnings) const;
 
   private:
     struct Total

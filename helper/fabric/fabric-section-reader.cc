@@ -161,6 +161,12 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
     auto& length = point.GetSettings<RunLength>();
     auto& loads = point.GetSettings<ScenarioOutline>().rounds;
     const double pause = point.GetTime("workload.roundPause").GetSeconds();
+    // A round ends with its last commit: after a block's timeout, and later if the ledger is
+    // overloaded. These allowances are generous, as a run still reports a fault that it misses.
+    constexpr double COMMIT_TIME = 3;   // [s]
+    constexpr double SLOWEST_RATE = 50; // [1/s]
+    const double lastBlock = GetSecondsOf(point, "fabric.BatchTimeout") + COMMIT_TIME;
+    double overrun = 0;
     double seconds = 0;
     bool isKnown = true;
     for (const auto& round : workload.rounds)
@@ -168,6 +174,8 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
         loads.push_back(OutlineRound(round));
         loads.back().isStateful = areStateful[loads.size() - 1];
         seconds += loads.back().duration;
+        const double offered = loads.back().rate * loads.back().duration;
+        overrun += lastBlock + std::max<double>(round.txNumber, offered) / SLOWEST_RATE;
         if (round.txNumber > 0 && loads.back().duration == 0)
         {
             length.AddWait(FindReplayLength(round.rateControl, workload.CountWorkers(round)));
@@ -178,7 +186,9 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
     const std::string key = "workload.rounds"; // has those of Caliper files by now
     length.AddDuration(key, seconds);
     const double pauses = pause * static_cast<double>(workload.rounds.size());
-    length.AddLoad(key, isKnown ? seconds + pauses : std::numeric_limits<double>::infinity());
+    length.AddLoad(key,
+                   isKnown ? seconds + pauses : std::numeric_limits<double>::infinity(),
+                   overrun);
     // The ledger settles twice: before its chaincode is defined, and afterwards.
     RunLength::Add(point, "", {"workload.settleTime", "workload.settleTime", "workload.patience"});
 }

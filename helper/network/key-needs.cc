@@ -129,6 +129,13 @@ UnlessImplied(std::string reason, std::string hint, DiagnosticCode code)
     return {std::move(reason), std::move(hint), code, true};
 }
 
+DisuseReason
+Overridden(DisuseReason why)
+{
+    why.isOverridden = true;
+    return why;
+}
+
 bool
 BoardMaySleep(const NodeDescription& nodes)
 {
@@ -187,7 +194,7 @@ BoardRadio()
     static const KeyNeed need{[](const ValueContext&, const NodeDescription& nodes) {
                                   return nodes.link.profile.empty() && nodes.link.cell.empty();
                               },
-                              {"no effect with a link profile or a Wi-Fi cell"}};
+                              Overridden({"no effect with a link profile or a Wi-Fi cell"})};
     return need;
 }
 
@@ -288,8 +295,9 @@ HostWithoutProfile()
 {
     static const KeyNeed need{
         [](const ValueContext&, const NodeDescription& nodes) { return !nodes.host->ownProfile; },
-        UnlessImplied("no effect, because the host of every node has a profile of its own",
-                      "change or remove hosts.NAME.profile")};
+        Overridden(
+            UnlessImplied("no effect, because the host of every node has a profile of its own",
+                          "change or remove hosts.NAME.profile"))};
     return need;
 }
 
@@ -300,8 +308,8 @@ HostWithoutBuffer()
         [](const ValueContext& value, const NodeDescription& nodes) {
             return FindHostField(value, nodes, "tcp." + value.field) == nullptr;
         },
-        {"no effect, because the host of every node has a buffer size of its own",
-         "change or remove it in hosts.NAME.tcp"}};
+        Overridden({"no effect, because the host of every node has a buffer size of its own",
+                    "change or remove it in hosts.NAME.tcp"})};
     return need;
 }
 
@@ -333,10 +341,11 @@ NoOtherCost()
             }
             return IsCharged(value, nodes, given);
         },
-        {"no effect, because another entry overrides it wherever the operation is computed",
-         "a host's own entry comes before crypto.operations, and one with a size before one "
-         "without",
-         DiagnosticCode::UNUSED_COST}};
+        Overridden(
+            {"no effect, because another entry overrides it wherever the operation is computed",
+             "a host's own entry comes before crypto.operations, and one with a size before one "
+             "without",
+             DiagnosticCode::UNUSED_COST})};
     return need;
 }
 

@@ -34,6 +34,9 @@ struct DisuseReason
     /// A profile, another key or another program's file can supply such a value. The user is then
     /// not warned of it, nor in the scenario of a result, which does not say where it came from.
     bool mayBeImplied{false};
+
+    /// The user has put something more specific in its place, so the value is never refused.
+    bool isOverridden{false};
 };
 
 /// What the nodes of a role use. Internal.
@@ -105,6 +108,8 @@ struct KeyNeed
 DisuseReason UnlessImplied(std::string reason,
                            std::string hint = "",
                            DiagnosticCode code = DiagnosticCode::UNUSED_VALUE);
+
+DisuseReason Overridden(DisuseReason why); //!< @return it with isOverridden. Internal.
 
 bool BoardMaySleep(const NodeDescription& nodes);    //!< @return whether it may go to deep sleep
 bool HasSleepingRadio(const NodeDescription& nodes); //!< @return whether its link has a sleepAfter

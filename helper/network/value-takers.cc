@@ -171,7 +171,7 @@ ValueTakers::FindOffered(const ValuePlace& place) const
     {
         if (place.field != "enabled" && place.map->Find("enabled")->text == "false")
         {
-            return {{}, UnlessImplied("no effect with enabled: false")};
+            return {{}, Overridden(UnlessImplied("no effect with enabled: false"))};
         }
         return {GetNodes("wifi." + place.label)};
     }
@@ -189,8 +189,9 @@ ValueTakers::FindOffered(const ValuePlace& place) const
         return {{}, UnlessImplied("no effect, because the scenario has no node of this role")};
     }
     return {{},
-            UnlessImplied("no effect, because other entries of hosts have all nodes of this role",
-                          "set it in the entry that lists them")};
+            Overridden(UnlessImplied(
+                "no effect, because other entries of hosts have all nodes of this role",
+                "set it in the entry that lists them"))};
 }
 
 ValueTakers::Takers
@@ -235,14 +236,16 @@ ValueTakers::FindOnLink(const ValuePlace& place) const
     if (areStations)
     {
         return {{},
-                UnlessImplied("no effect, because a Wi-Fi cell replaces the link of its stations",
-                              "",
-                              DiagnosticCode::NO_EFFECT)};
+                Overridden(UnlessImplied(
+                    "no effect, because a Wi-Fi cell replaces the link of its stations",
+                    "",
+                    DiagnosticCode::NO_EFFECT))};
     }
     const std::string others = isGeneral ? "network.links overrides" : "later entries override";
-    return {{},
-            UnlessImplied("no effect, because " + others + " it for all its nodes",
-                          "set it there; an entry with a profile replaces the whole link")};
+    return {
+        {},
+        Overridden(UnlessImplied("no effect, because " + others + " it for all its nodes",
+                                 "set it there; an entry with a profile replaces the whole link"))};
 }
 
 const ValueTakers::Nodes&

@@ -33,8 +33,9 @@ RunLength::AddWait(double seconds)
 }
 
 void
-RunLength::AddLoad(const std::string& key, double seconds)
+RunLength::AddLoad(const std::string& key, double seconds, double overrun)
 {
+    m_overrun += overrun;
     if (seconds > m_longestLoad)
     {
         m_longestLoad = seconds;
@@ -100,50 +101,57 @@ RunLength::WarnOfLimit(ScenarioPoint& point)
     }
 }
 
-void
-RunLength::WarnOfLateFaults(const ScenarioPoint& point)
+std::vector<std::optional<Diagnostic>>
+RunLength::FindLateFaults(const ScenarioPoint& point)
 {
     const auto faults = point.GetEntries("faults");
-    std::multimap<double, const ScenarioFields*> byStart; // [s]
-    for (const auto& fault : faults)
+    std::multimap<double, std::size_t> byStart; // [s]
+    for (std::size_t place = 0; place < faults.size(); ++place)
     {
-        if (fault.Find("at"))
+        if (faults[place].Find("at"))
         {
-            byStart.emplace(fault.GetTime("at").GetSeconds(), &fault);
+            byStart.emplace(faults[place].GetTime("at").GetSeconds(), place);
         }
     }
+    std::vector<std::optional<Diagnostic>> errors(faults.size());
     const auto& length = point.Get<RunLength>();
     const double limit = point.GetTime("timeLimit").GetSeconds();
     double delay = 0; // [s] by which earlier faults may put the end off
     double waits = 0; // [s] for nodes that are still down at the end
-    for (const auto& [at, fault] : byStart)
+    for (const auto& [at, place] : byStart)
     {
-        const double end = length.m_longestLoad + delay + waits;
-        if (at >= limit && limit <= end)
+        const auto& fault = faults[place];
+        const auto refuse = [&](const std::string& reason, const std::string& remedy) {
+            errors[place] = Diagnostic::Because(DiagnosticCode::LATE_FAULT,
+                                                fault.GetLocation("at"),
+                                                fault.GetName("at"),
+                                                "the run ends before this fault, " + reason,
+                                                "choose an earlier time, or " + remedy);
+            errors[place]->value = fault.GetText("at");
+        };
+        // The clock of a fault without a node also counts the time that a ledger takes to start.
+        const bool countsStart = !fault.Find("node") && point.Has("fabric");
+        const double end = length.m_longestLoad + length.m_overrun + delay +
+                           (countsStart ? length.m_waits : waits);
+        if (at >= limit && (limit <= end || length.m_loadKey.empty()))
         {
-            fault->Warn(DiagnosticCode::LATE_FAULT,
-                        "at",
-                        "the run ends before this fault, at timeLimit: " +
-                            point.GetText("timeLimit"),
-                        "choose an earlier time, or raise timeLimit");
+            refuse("at timeLimit: " + point.GetText("timeLimit"), "raise timeLimit");
         }
         else if (at > end && !length.m_loadKey.empty())
         {
-            fault->Warn(
-                DiagnosticCode::LATE_FAULT,
-                "at",
-                "the run will probably end before this fault, because its load ends within about " +
-                    quantity::FormatNumber(std::ceil(length.m_longestLoad)) + "s",
-                "choose an earlier time, or extend " + length.m_loadKey);
+            refuse("because its load ends within about " +
+                       quantity::FormatNumber(std::ceil(length.m_longestLoad)) + "s",
+                   "extend " + length.m_loadKey);
         }
         else
         {
-            const bool ends = !ReadFaultEnd(*fault).IsZero();
-            const double until = ends ? ReadFaultEnd(*fault).GetSeconds() : at;
+            const bool ends = !ReadFaultEnd(fault).IsZero();
+            const double until = ends ? ReadFaultEnd(fault).GetSeconds() : at;
             delay += until - at;
             waits = !ends || until >= length.m_longestLoad ? length.m_waits : waits;
         }
     }
+    return errors;
 }
 
 void

@@ -7,6 +7,9 @@
 #ifndef RUN_LENGTH_H
 #define RUN_LENGTH_H
 
+#include "ns3/scenario-error.h"
+
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -44,7 +47,8 @@ class RunLength
     /// Adds how long a section is expected to keep the run going, if nothing fails.
     /// @param key with which the user can extend that time
     /// @param seconds [s] on the clock of the faults; infinity: it is not known before the run
-    void AddLoad(const std::string& key, double seconds);
+    /// @param overrun [s] by which a slow system may prolong it
+    void AddLoad(const std::string& key, double seconds, double overrun = 0);
 
     /// @return the longest duration of any section, as far as `timeLimit` allows it [s].
     static double GetLongestDuration(const ScenarioPoint& point);
@@ -56,8 +60,9 @@ class RunLength
     /// Warns of each duration that `timeLimit` cuts off.
     static void WarnOfLimit(ScenarioPoint& point);
 
-    /// Warns of faults that are due after the longest load, or after `timeLimit`.
-    static void WarnOfLateFaults(const ScenarioPoint& point);
+    /// @return for each entry of `faults`, its error if it is due after all loads, or after
+    /// `timeLimit`.
+    static std::vector<std::optional<Diagnostic>> FindLateFaults(const ScenarioPoint& point);
 
     /// Warns if servers that are seldom idle would give resources.csv very many rows.
     /// @param servers that are sampled @param rate [1/s] how often they work without any load
@@ -68,6 +73,7 @@ class RunLength
     double m_sum{0};                                         //!< [s] of durations and waits
     double m_waits{0};                                       //!< [s] their sum
     double m_longestLoad{0};                                 //!< [s]
+    double m_overrun{0};                                     //!< [s] of all loads
     std::string m_loadKey;                                   //!< of the longest load
 };
 

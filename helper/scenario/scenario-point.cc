@@ -222,7 +222,6 @@ ScenarioPoint::CheckSections(const Readings& readings)
             recovery.PutInDoubt(); // any key may decide how long a run is
         }
         RunLength::WarnOfLimit(*this);
-        RunLength::WarnOfLateFaults(*this);
     });
     AttemptStep([this] {
         FaultTargets targets(m_nodes, this);

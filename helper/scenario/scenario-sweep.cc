@@ -130,7 +130,7 @@ IsValueRefused(ScenarioValue scenario, const std::string& key, ScenarioValue val
 }
 
 /// Refuses a number that the commas between its thousands have divided into several values. If they
-/// are all valid and have the form of `1,024B`, FindMissingUnit warns instead.
+/// are all valid and have the form of `1,024B`, FindMissingUnit reports it.
 void
 CheckThousands(const ScenarioEntry& axis, const ScenarioValue& scenario)
 {

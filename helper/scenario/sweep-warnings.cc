@@ -30,7 +30,6 @@ GetMostDoubts(DiagnosticCode code)
     {
     case DiagnosticCode::CUT_OFF: // these may differ at each point, but only in a number
     case DiagnosticCode::LARGE_TABLE:
-    case DiagnosticCode::LATE_FAULT:
     case DiagnosticCode::LOWER_QOS:
     case DiagnosticCode::SHORT_RUN:
         return 1;
@@ -107,25 +106,6 @@ WriteQuantities(const Quantities& values)
         text += (i == 0 ? "" : ",") + WriteQuantity(values[i]);
     }
     return values.size() > MOST_VALUES ? text + ",..." : text;
-}
-
-/// @param key null: the schema does not know it @param shared a bare number, with a neighbor's unit
-std::string
-ExplainBareNumber(const ScenarioKey* key, const quantity::Quantity& shared)
-{
-    const std::string digits(shared.digits);
-    const std::string start = digits + " has no unit, so it ";
-    const auto form = key ? key->GetForm() : ScenarioForm::TEXT;
-    if (form == ScenarioForm::SIZE)
-    {
-        return Format("{}means {}B", start, digits);
-    }
-    const auto percent = quantity::ParseNumber(digits + "e2"); // a product would be rounded
-    if (form == ScenarioForm::NUMBER && percent)
-    {
-        return Format("{}means {}%", start, quantity::FormatNumber(*percent));
-    }
-    return Format("{}does not mean {}", start, WriteQuantity(shared));
 }
 
 /// ns-3 sets all six state words of its generator (L'Ecuyer's MRG32k3a), which is linear, to the
@@ -247,6 +227,9 @@ FindGroupedNumbers(const std::vector<std::string>& values)
         const auto value = quantity::Parse(text);
         return value && value->unit && HasUnitSymbol(*value);
     };
+    const auto isNumber = [](const std::string& text) {
+        return quantity::ParseCount(text).has_value();
+    };
     std::vector<GroupedNumber> found;
     for (std::size_t first = 0; first < values.size(); ++first)
     {
@@ -263,7 +246,8 @@ FindGroupedNumbers(const std::vector<std::string>& values)
             number.hasLeadingZero = number.hasLeadingZero || values[last].front() == '0';
         }
         number.followsUnit = first > 0 && isQuantity(values[first - 1]);
-        if (isQuantity(values[last]) && (first == 0 || number.followsUnit || number.hasLeadingZero))
+        if (last > first && isQuantity(values[last]) &&
+            (first == 0 || number.followsUnit || number.hasLeadingZero))
         {
             const auto end = *quantity::Parse(values[last]);
             number.isSizeInWords = end.unit->base == "B" && end.symbol.back() != 'B';
@@ -273,6 +257,11 @@ FindGroupedNumbers(const std::vector<std::string>& values)
                 number.hint += number.hint.empty() ? "" : ", or ";
                 number.hint += "give each value its unit";
             }
+            found.push_back(std::move(number));
+        }
+        else if (isBare(last) && number.hasLeadingZero)
+        {
+            number.hint = ExplainNotation(number.text, isNumber);
             found.push_back(std::move(number));
         }
         first = last;
@@ -294,38 +283,31 @@ FindMissingUnit(const std::string& key,
             written.push_back(*value);
         }
     }
-    const auto units = std::count_if(written.begin(), written.end(), HasUnitSymbol);
-    if (units == 0 || (known && known->IsSecret()))
+    if (known && known->IsSecret())
     {
         return std::nullopt;
     }
-    for (const auto& number : FindGroupedNumbers(values))
+    const auto refuse = [&](const std::string& reason, const std::string& hint) {
+        return Diagnostic::Because(DiagnosticCode::MISSING_UNIT, location, key, reason, hint);
+    };
+    if (const auto grouped = FindGroupedNumbers(values); !grouped.empty())
     {
-        if (number.hasLeadingZero)
-        {
-            return Diagnostic::Because(DiagnosticCode::MISSING_UNIT,
-                                       location,
-                                       key,
-                                       "a comma divides " + number.text + " into several values",
-                                       number.hint);
-        }
+        return refuse("a comma divides " + grouped.front().text + " into several values",
+                      grouped.front().hint);
+    }
+    const auto isBare = [](const auto& value) {
+        return !HasUnitSymbol(value) && value.number != 0;
+    };
+    const auto bare = std::ranges::find_if(written, isBare);
+    if (bare == written.end() || std::ranges::none_of(written, HasUnitSymbol))
+    {
+        return std::nullopt;
     }
     const auto shared = ShareUnits(written);
-    const auto isSame = [](const quantity::Quantity& a, const quantity::Quantity& b) {
-        return a.unit->factor == b.unit->factor;
-    };
-    const auto changed = std::mismatch(shared.begin(), shared.end(), written.begin(), isSame).first;
     const bool breaksOrder = AreInOrder(written) && !AreInOrder(shared);
-    if (changed == shared.end() || (units > 1 && breaksOrder))
-    {
-        return std::nullopt;
-    }
-    return Diagnostic::Because(DiagnosticCode::MISSING_UNIT,
-                               location,
-                               key,
-                               ExplainBareNumber(known, *changed),
-                               breaksOrder ? "give each value its unit"
-                                           : "did you mean " + WriteQuantities(shared) + "?");
+    return refuse(Format("{} has no unit, but other values of the list have one", bare->digits),
+                  breaksOrder ? "give each value its unit"
+                              : "give each value its unit, as in " + WriteQuantities(shared));
 }
 
 std::vector<Diagnostic>

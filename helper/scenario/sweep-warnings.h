@@ -79,13 +79,11 @@ std::vector<GroupedNumber> FindGroupedNumbers(const std::vector<std::string>& va
 
 /**
  * @ingroup iot-ledger
- * Finds the numbers in a list that may be meant to share a neighbor's unit, as in `10,50,100KB`.
- *
- * A number is beyond doubt if it is 0, or if that unit would not change it: `10,50B`. So are all
- * numbers of a list that has several units and is in order only as written: `512,1KB,2KB`.
+ * Finds a list with two readings: numbers other than 0 that may share a neighbor's unit, as in
+ * `10,50,100KB`, or that may be the thousands of one number, as in `16,384B` and `1,000`.
  *
  * @param key in full, whose values these are
- * @return a warning with the corrected list; nothing if no number is in doubt, or the key is secret
+ * @return an error with the corrected list; nothing if it has one reading, or the key is secret
  */
 std::optional<Diagnostic> FindMissingUnit(const std::string& key,
                                           const std::vector<std::string>& values,

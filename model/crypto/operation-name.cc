@@ -180,7 +180,7 @@ FindAssumedUnit(const std::string& name, const ScenarioLocation& location, const
     return Diagnostic::Because(DiagnosticCode::ASSUMED_UNIT,
                                location,
                                key,
-                               "the length in " + name + " has no unit, and is read as bytes",
+                               "the length in " + name + " has no unit, and may be bytes or bits",
                                Format("write {}B) or {}bit)", start, start));
 }
 
