@@ -282,11 +282,13 @@ DiskUser()
         [](const ValueContext& value, const NodeDescription& nodes) {
             const auto& role = nodes.set->role;
             return std::ranges::contains(std::array{"peer", "orderer", "queue"}, role) ||
+                   (role == "broker" && value.point.GetFlag("mqtt.persistence")) ||
                    (value.point.Has("storage.objects") &&
                     std::ranges::contains(std::array{"application", "provider"}, role));
         },
         UnlessImplied("no effect, because none of its nodes waits for a disk",
-                      "only peers, orderers, queue brokers and the users of the object store do")};
+                      "only peers, orderers, queue brokers, MQTT brokers with mqtt.persistence and "
+                      "the users of the object store do")};
     return need;
 }
 
