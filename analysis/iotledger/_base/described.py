@@ -2097,7 +2097,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "How the operation ended: ok, mismatch (verification found a different key), timeout, "
                 "undeliverable (the data could not be sent, delivered or decrypted), dropped (the sender's queue "
                 "was full), sender-down (the sender had crashed, or crashed while the operation was in its queue)"
-                " or in-flight (timeLimit ended a run under load before the operation had ended). The outcome of "
+                " or in-flight (the run ended before the operation did). A program's data that has not arrived by"
+                " then is undeliverable if it is older than keyVerification.verificationTimeout. The outcome of "
                 "an attack is accepted or refused."),
             "keygen_s": (
                 "real", "s",
@@ -2331,8 +2332,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "How the attempt ended: ok (the provider carried out the request), refused (the provider "
                 "responded with a nonzero status), unavailable (the service was not registered), timeout (no "
-                "response arrived) or failed (a transaction failed, the off-chain data could not be stored, the "
-                "response could not be read, or the requester crashed)."),
+                "response arrived in time), failed (a transaction failed, the off-chain data could not be stored,"
+                " the response could not be read, or the requester crashed) or in-flight (the requester was still"
+                " waiting when the run ended)."),
             "code": (
                 "text", "",
                 "Result code: the numeric status in the provider's response, Fabric's code for a failed "
@@ -2565,8 +2567,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "How the viewing ended: ok (the viewer watched and left), denied (the viewer received no token), "
                 "refused (the server rejected the viewer or was unreachable), cut (the stream or the connection "
-                "ended early) or blank (the viewer left before the first frame)."),
-            "detail": ("text", "", "The reason for the outcome. Empty if the outcome is ok."),
+                "ended early), blank (the viewer left before the first frame) or in-flight (the run ended before "
+                "the first frame)."),
+            "detail": ("text", "", "The reason for the outcome. Empty if the outcome is ok or in-flight."),
         },
     },
     "telemetry": {
@@ -2657,8 +2660,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Number of the transaction's block in its channel. Empty if committed_s is empty."),
             "code": (
                 "text", "",
-                "Result code: VALID or another TxValidationCode for a write, OK for a read, or the gRPC status of"
-                " the call that failed."),
+                "Result code: VALID or another TxValidationCode for a write, OK for a read, the gRPC status of "
+                "the call that failed, or in-flight if the client was still waiting when the run ended."),
             "envelope_bytes": ("integer", "B", "Size of the transaction's envelope. 0 for a query."),
             "proposal_bytes": ("integer", "B", "Size of the signed proposal."),
             "response_bytes": ("integer", "B", "Size of the payload in the chaincode's response."),
@@ -2694,8 +2697,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "end_s": ("real", "s", "When the client stopped waiting."),
             "code": (
                 "text", "",
-                "The gRPC status that the client received. DEADLINE_EXCEEDED if the client was still waiting when"
-                " the run ended."),
+                "The gRPC status that the client received, or in-flight if the client was still waiting when the "
+                "run ended."),
             "outcome": (
                 "text", "",
                 "What happened to the transaction: committed if it is in a peer's ledger. Otherwise the outcome "
