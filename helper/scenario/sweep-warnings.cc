@@ -108,22 +108,6 @@ WriteQuantities(const Quantities& values)
     return values.size() > MOST_VALUES ? text + ",..." : text;
 }
 
-/// ns-3 sets all six state words of its generator (L'Ecuyer's MRG32k3a), which is linear, to the
-/// seed. It promises independence only between run numbers (ns-3 manual, Random Variables).
-Diagnostic
-WarnOfRelatedSeeds(const ScenarioValue& seeds)
-{
-    const auto count = std::to_string(seeds.items.size());
-    return Diagnostic::Because(DiagnosticCode::RELATED_SEEDS,
-                               seeds.location,
-                               SWEEP + "seed",
-                               "the random numbers of different seeds are related",
-                               Format("for independent draws, use repetitions (sweep.repetitions: "
-                                      "{}, or --sweep repetitions={})",
-                                      count,
-                                      count));
-}
-
 } // namespace
 
 SweepWarnings::SweepWarnings(std::map<std::string, ScenarioLocation> axes)
@@ -326,10 +310,6 @@ ReviewAxes(const ScenarioValue& sweep)
         {
             warning->key = SWEEP + axis.key;
             warnings.push_back(*warning);
-        }
-        if (axis.key == "seed" && values.size() > 1)
-        {
-            warnings.push_back(WarnOfRelatedSeeds(axis.value));
         }
     }
     return warnings;

@@ -89,5 +89,5 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     )
     if isinstance(found, MeasuredComparison):
         fields.update(simulated=str(found.a.folder), measured=str(found.path), point=found.point)
-    fields.update(warnings=found.warnings)
+    fields.update(warnings=found.warnings if isinstance(found, MeasuredComparison) else [])
     return DONE

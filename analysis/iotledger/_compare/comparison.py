@@ -8,7 +8,6 @@ from __future__ import annotations
 import os
 from pathlib import Path
 
-from .._base.caller import warn_caller
 from .._results.result import Result
 from .two_results import Comparison
 
@@ -29,8 +28,6 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
 
         il.compare("results/mine", "report.html").print()
 
-    Two results with different seeds give a `ScenarioWarning`.
-
     Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is
     damaged, if a file cannot be read, or if the two have no point or no quantity in common.
     """
@@ -46,9 +43,7 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
             result if isinstance(result, Result) else Result(result), files[0]
         )
     first, second = (side if isinstance(side, Result) else Result(side) for side in (a, b))
-    found = Comparison(first, first if first.folder.samefile(second.folder) else second)
-    warn_caller(found.warnings)
-    return found
+    return Comparison(first, first if first.folder.samefile(second.folder) else second)
 
 
 def _is_file(path: Path) -> bool:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import re
-from typing import Any, Iterator, Mapping, NamedTuple, Sequence
+from typing import Any, Iterator, Mapping, NamedTuple
 
 from .._base import passwords
 from .._base.points import ASKING, parse_quantity, yaml_text, yaml_value
@@ -161,22 +161,6 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
                 f"{len(side.points)} points of {side.letter}."
             )
     return pairs, notes
-
-
-def describe_related_seeds(a: Side, b: Side, pairs: Sequence[Pair]) -> list[str]:
-    """Return a warning if the points of a pair have different seeds.
-
-    Welch's test needs independent samples, and ns-3 promises these only for different run numbers.
-    """
-    for pair in pairs:
-        first, second = a.seed(pair.a), b.seed(pair.b)
-        if first != second:
-            return [
-                f"the seeds differ ({first} in A, {second} in B), and the random numbers of "
-                "different seeds are related, so the tests may be wrong; for independent draws, "
-                "use one seed and repetitions (sweep.repetitions, or --sweep repetitions=N)"
-            ]
-    return []
 
 
 def _names_copies(a: Side, b: Side, key: str) -> bool:

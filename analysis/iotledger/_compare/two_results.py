@@ -64,7 +64,7 @@ class Comparison:
     or lower only if the other side's value is below that bound.
 
     `differences` lists the keys whose values differ between the scenarios. `notes` explains how
-    points were matched. `warnings` says if their seeds differ.
+    points were matched.
     """
 
     def __init__(self, a: Result, b: Result) -> None:
@@ -84,7 +84,6 @@ class Comparison:
         self.differences: dict[str, tuple[str, str]] = pairing.differences(
             sides[0], sides[1], pairs[0].values
         )
-        self.warnings = pairing.describe_related_seeds(sides[0], sides[1], pairs)
 
     def _make_table(
         self, side_a: pairing.Side, side_b: pairing.Side, pairs: Sequence[pairing.Pair]
@@ -274,7 +273,6 @@ class Comparison:
         """Writes comparison.html, with the answer, both networks and the rows of `select`. Returns
         its path.
         """
-        from .._figures.report_page import sentence
         from . import comparison_report
 
         quantity, statistic = _listed(quantity), _listed(statistic)
@@ -288,7 +286,7 @@ class Comparison:
             rows,
             self._keys,
             self.differences,
-            [*self.notes, *map(sentence, self.warnings)],
+            self.notes,
             self.trust,
             self.answer(quantity, statistic).question,
             self._write_opening(selected),
@@ -329,7 +327,6 @@ class Comparison:
             notebook.paragraph(" ".join(self._write_opening(self.select()))),
             notebook.table(["key", "A", "B"], differences, text_columns=3),
             *map(notebook.paragraph, self.notes),
-            *(notebook.paragraph(warning, "warning") for warning in self.warnings),
             notebook.table(*comparison_text.table_of(rows, self._keys), len(self._keys) + 1),
             *(
                 notebook.paragraph(text, "trust")

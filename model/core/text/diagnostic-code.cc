@@ -82,8 +82,6 @@ GetDiagnosticCodes()
             "A connection survives an idle timeout only because simulated timers are exact."},
         {Code::MISSING_UNIT, "missing-unit",
             "A list has two readings, because some values lack a unit or a comma divides a number."},
-        {Code::RELATED_SEEDS, "related-seeds",
-            "A sweep varies the seed, although only repetitions are independent draws."},
         {Code::STORED_SWEEP, "stored-sweep",
             "A stored sweep does not give the points that it ran."},
         {Code::UNKNOWN_COSTS, "unknown-costs",

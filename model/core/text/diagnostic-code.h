@@ -63,7 +63,6 @@ enum class DiagnosticCode : uint8_t
     NOT_BRIDGED,
     TIGHT_MARGIN,
     MISSING_UNIT,
-    RELATED_SEEDS,
     STORED_SWEEP,
     UNKNOWN_COSTS,
     UNUSED_VALUE,
