@@ -70,12 +70,11 @@ def test_the_end_of_a_name_selects_a_recorded_value_and_the_stage_if_there_is_on
     assert {figure.quantity: figure.values[1] for figure in figures} == pytest.approx(waits)
 
 
-def test_what_is_in_flight_at_the_time_limit_has_failed():
+def test_what_is_in_flight_at_the_time_limit_has_not_failed():
     result = run(exchange(wait="2s"), 10, {"timeLimit": "3s"})
 
-    share = (result.authentications["outcome"] == "ok").mean()
-    assert 0 < share < 0.5
-    assert result.summary.set_index("quantity").at["authentication.success", "mean"] == share
+    assert set(result.authentications["outcome"]) == {"ok", "in-flight"}
+    assert result.summary.set_index("quantity").at["authentication.success", "mean"] == 1
 
 
 def test_a_wait_beyond_the_timeout_is_announced():

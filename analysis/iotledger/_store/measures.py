@@ -16,17 +16,16 @@ from .._base.frames import groups
 from .._base.quantities import Quantity
 
 OK = "ok"  # the outcome of what came to a good end
-IN_FLIGHT = "in-flight"  # that of a message that was still under way at the end
+IN_FLIGHT = "in-flight"  # that of what was still under way at the end; also a transaction's code
 
 ANSWERED = (OK, "mismatch")
 ATTACKED = ("accepted", "refused")  # outcomes of attacks, which take no time
 
 
 def is_pending(rows: pd.DataFrame) -> pd.Series:
-    """Whether each is a message or key operation that is in flight at the end, with nothing blocking its way."""
-    if "cause" in rows:
-        return (rows["outcome"] == IN_FLIGHT) & (rows["cause"] == "")
-    return rows["outcome"] == IN_FLIGHT if "queue_s" in rows else pd.Series(False, rows.index)
+    """Whether each is in flight at the end of its run, with nothing blocking its way."""
+    is_in_flight = rows["outcome" if "outcome" in rows else "code"] == IN_FLIGHT
+    return is_in_flight & (rows["cause"] == "") if "cause" in rows else is_in_flight
 
 
 def of_ends(rows: pd.DataFrame, name: str, ratio: str) -> Iterator[Quantity]:

@@ -10,7 +10,7 @@ from typing import Iterator
 import pandas as pd
 
 from .._figures.report_page import Card, Section
-from .._store.measures import IN_FLIGHT, is_pending
+from .._store.measures import is_pending
 from . import course
 from .outcomes import Activity
 from .subject import Tables, once
@@ -37,17 +37,11 @@ class DeviceOperations(Activity):
     )
     is_end_to_end = True
 
-    def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
-        return rows["end_s"].mask(is_pending(rows))
-
     def is_dropped(self, tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
         return pd.Series(False, rows.index)
 
     def is_timed_out(self, tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
         return rows["outcome"] == "timeout"
-
-    def has_failed(self, ends: pd.DataFrame) -> pd.Series[bool]:
-        return ~ends["is_good"] & (ends["outcome"] != IN_FLIGHT)
 
     def senders(self, tables: Tables, flow: str) -> tuple[str, ...]:
         return _find_groups(tables).get(flow, ())

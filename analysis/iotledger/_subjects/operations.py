@@ -82,9 +82,6 @@ class Operations(Activity):
             return None if ends.empty or ends["is_good"].any() else ends
         return meant
 
-    def has_failed(self, ends: pd.DataFrame) -> pd.Series:
-        return ~ends["is_good"] & (ends["outcome"] != IN_FLIGHT)
-
     def label(self, flow: str) -> str:
         return flow
 

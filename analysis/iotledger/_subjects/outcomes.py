@@ -73,8 +73,8 @@ class Activity(Subject):
     is_end_to_end = False  # whether its flows contain those of other tables, and so lead an answer
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
-        """When each ended [s]; no number for what takes no time."""
-        return rows["end_s"]
+        """When each ended [s]; no number for what takes no time or is in flight."""
+        return rows["end_s"].mask(is_pending(rows))
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         """Whether each succeeded."""
@@ -129,7 +129,7 @@ class Activity(Subject):
 
     def has_failed(self, ends: pd.DataFrame) -> pd.Series:
         """Whether each of the `ends` belongs in the list of failures."""
-        return ~ends["is_good"]
+        return ~ends["is_good"] & ~is_pending(ends)
 
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
         """Those of a point's `ends` of which at least one must succeed; None if the point needs none."""

@@ -12,7 +12,7 @@ import pandas as pd
 from .._base.quantities import Quantity
 from .._figures import figures, report_figures
 from .._figures.report_page import Section
-from .._store.measures import steps
+from .._store.measures import is_pending, steps
 from . import course, slowest
 from .outcomes import Activity
 
@@ -49,7 +49,7 @@ class Requests(Activity):
     work, workers = "request", ("application", "provider", "gateway")
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
-        return rows["start_s"] + rows["latency_s"]
+        return (rows["start_s"] + rows["latency_s"]).mask(is_pending(rows))
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return steps(rows, self.begin, REQUEST_STEPS)

@@ -20,7 +20,7 @@ from .._base.quantities import Quantity, has_intervals
 from .._base.text import clipped, listed, print_table, shortened
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
-from .._store.measures import steps
+from .._store.measures import is_pending, steps
 from . import attacks, blocks, conflicts, course, failover, halts, private_data, slowest
 from .outcomes import Activity, activities_of
 
@@ -206,7 +206,7 @@ class Transactions(Activity):
             yield Quantity(point, f"{label}.confirmation", writes["confirmed_s"] - writes[self.begin], writes)
             reads = good[good["kind"] == "read"]
             yield Quantity(point, f"{label}.evaluate", reads["latency_s"], reads)
-            yield Quantity(point, f"{label}.success", own["success"], own)
+            yield Quantity(point, f"{label}.success", own["success"].astype(float).mask(is_pending(own)), own)
             endorsed = own[own["envelope_bytes"] > 0]
             yield Quantity(point, f"{label}.envelope", endorsed["envelope_bytes"], endorsed)
 
@@ -237,7 +237,7 @@ class Transactions(Activity):
     def cards(self, tables: Tables) -> Iterator[Card]:
         """How many transactions and blocks there were, and how many transactions failed."""
         ends = tables.whole("transactions").ends
-        failed = ends.loc[~ends["is_good"], "count"].sum()
+        failed = ends.loc[self.has_failed(ends), "count"].sum()
         yield Card("transactions", f"{ends['count'].sum():,}")
         yield Card("failed", f"{failed:,}", failed > 0)
         yield Card("blocks", f"{len(blocks.of_workload(tables)):,}")

@@ -144,7 +144,9 @@ class Flow:
         successes = set(map(id, succeeded))
         others = [row for row in rows if id(row) not in successes]
         self.in_flight = [
-            row for row in others if row.get("outcome") == "in-flight" and not row.get("cause")
+            row
+            for row in others
+            if row.get("outcome", row.get("code")) == "in-flight" and not row.get("cause")
         ]
         waiting = set(map(id, self.in_flight))
         self.failed = [row for row in others if id(row) not in waiting]
@@ -227,10 +229,7 @@ def _parties(run: Run) -> Rows:
 def _authentications(run: Run) -> Groups:
     if rows := run["authentications"]:
         devices = [row for row in _parties(run) if row["arrivals"]]
-        flow = Flow(run, rows, "start_s", where(rows, outcome="ok"), devices)
-        flow.failed += flow.in_flight
-        flow.in_flight = []
-        yield {}, flow
+        yield {}, Flow(run, rows, "start_s", where(rows, outcome="ok"), devices)
 
 
 def _of_optional_stage(name: str) -> Callable[[Flow], list[float]]:

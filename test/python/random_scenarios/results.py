@@ -47,8 +47,8 @@ HARMLESS = ("question", "answer", "require",
             "workload.operations", "workload.workers", "workload.clients", "workload.gateways")
 LOST = {"UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED", "INTERNAL", "RESOURCE_EXHAUSTED"}  # of gRPC
 CHECK_WAYS = {"broadcast": 4, "quorum": 4, "digest": 2, "cached": 0, "ledger": 0, "none": 0}
-REQUEST_OUTCOMES = {"ok", "refused", "unavailable", "timeout", "failed"}
-STREAM_OUTCOMES = {"ok", "denied", "refused", "cut", "blank"}
+REQUEST_OUTCOMES = {"ok", "refused", "unavailable", "timeout", "failed", "in-flight"}
+STREAM_OUTCOMES = {"ok", "denied", "refused", "cut", "blank", "in-flight"}
 
 
 def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str, Any] | None = None) -> Iterator[str]:
