@@ -70,8 +70,8 @@ or is on a row of the summary.
   unanswered operations count as infinite. A clause on ``p95`` therefore fails if more than 5 % are
   lost, and so does one on the mean. To judge only the successes, add a clause that limits the loss
   of the same traffic, or write ``successful latency``. Traffic without any success fails even then.
-* A message in flight at the end counts with its age, if that raises the latency. It counts as lost
-  if it is older than 1 s and than twice the latency of the slowest message that arrived.
+* An operation in flight at the end counts with its age, if that raises the latency. It counts as
+  lost if it is older than 1 s and than twice the latency of the slowest success.
 * A wait that never ends, such as a recovery time, exceeds every limit.
 * A condition on what a program recorded must also hold with the infinite values.
 * In ``find``, traffic that never starts, for example because no publisher can connect, has 100 %
@@ -83,6 +83,7 @@ For `require <ci.rst>`_, these rules apply too:
 * **A latency does not pass by losing its slow operations.** If a clause fails for that reason, the
   table also shows the ``overall`` latency, in which they count as infinite.
 * **A clause fails if its quantity was not measured.** A count of which nothing happened is 0.
+* **A queue that keeps growing fails every clause** but those on a throughput or a capacity.
 * **A verdict is marked as unreliable** if `its interval <ci.rst#confidence-intervals>`__
   allows the other one.
 * **An unfinished sweep never passes.** While runs are missing, ``iot-ledger report`` marks the

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Further runs settle a doubtful verdict, and change nothing else in the result."""
+"""Further runs decide a doubtful verdict, and change no figure of the result."""
 
 import json
 
@@ -27,6 +27,7 @@ LUCKY = {
     **MESSAGE_LEVEL,
     **known_answers.SLOW_BROKER,
     "seed": 3,
+    "mixSeed": False,
     "require": "mean latency < 25.5ms",
     "traffic": {"duration": "2s", "publishers": {"count": 2, "interval": "50ms"}},
 }
@@ -87,27 +88,62 @@ def test_runs_that_confirm_a_verdict_remove_only_its_mark(tmp_path, fidelity):
 
 
 @pytest.mark.long
-def test_runs_that_contradict_a_verdict_open_the_answer_and_leave_the_exit_code(tmp_path):
+@pytest.mark.parametrize("sign, is_met", [("<", False), (">", True)])
+def test_runs_that_contradict_a_verdict_decide_it(tmp_path, sign, is_met):
     truth = known_answers.PATH + 0.02 * (1 + known_answers.periodic_wait(2, 2.5))
+    scenario = {**LUCKY, "require": f"mean latency {sign} 25.5ms"}
+    code, before, _ = run(scenario, tmp_path, "--no-advice")
+    assert code == int(is_met) and "?" in before["points"][0]["marks"]
 
-    code, fields, _ = run(LUCKY, tmp_path)
+    code, fields, _ = run(scenario, tmp_path)
 
     (check,) = fields["points"][0]["checks"]
-    assert fields["answer"][0].startswith("Yes in this run, but no in ")
-    assert code == 0 and fields["passed"] and check["passed"] and check["unreliable"]
-    assert check["value"] == pytest.approx(0.025, rel=0.01) and "?" in fields["points"][0]["marks"]
-    assert check["further"]["passed"] is False
-    assert check["further"]["value"] == pytest.approx(truth, rel=0.1)
+    opening = "Yes:" if is_met else "No:"
+    assert fields["answer"][0].startswith(opening) and "in this run)" in fields["answer"][0]
+    assert code == int(not is_met) and fields["passed"] is check["passed"] is is_met
+    assert not check["unreliable"] and "?" not in fields["points"][0]["marks"]
+    assert check["measured"] == pytest.approx(0.025, rel=0.01)
+    assert check["value"] == check["further"]["value"] == pytest.approx(truth, rel=0.1)
+    assert fields["advice"] is None  # the one run does not show what fails
+    assert il.Result(tmp_path / "out").answer.is_met is is_met
+    assert opening in call("report", "out", cwd=tmp_path)[0]
 
 
 @pytest.mark.long
-def test_a_sweep_begins_with_the_point_that_further_runs_contradict():
-    answer = il.sweep(LUCKY, {"mqtt.packetCost": ["1ms", "19.98ms"]}, advice=True).answer
+def test_a_loss_that_a_short_run_misses_fails_the_command(tmp_path):
+    """Without retransmissions, 1 - 0.98 x 0.98 = 3.96 % of the authentications fail."""
+    steps = [
+        {"from": "sensor", "to": "server", "size": "96B"},
+        {"from": "server", "to": "sensor", "size": "32B"},
+    ]
+    scenario = {
+        "network": {"fidelity": "message", "link": {"loss": "2%"}},
+        "authentication": {
+            "parties": {"sensor": 2, "server": 1},
+            "duration": "20s",
+            "udp": {"retransmissions": 0},
+            "schemes": {"ours": steps},
+        },
+        "require": "loss < 1%",
+    }
 
-    assert answer.sentences[0].startswith(
-        "Further runs contradict the verdict with packetCost 19.98ms: it fails in "
-    )
-    assert answer.passed == {1: True, 2: True} and not answer.judgments[1].doubt
+    code, fields, _ = run(scenario, tmp_path)
+
+    (check,) = fields["points"][0]["checks"]
+    assert code == 1 and check["measured"] == 0 and check["value"] > 0.01
+
+
+@pytest.mark.long
+def test_a_point_that_further_runs_fail_is_not_the_best():
+    scenario = {**LUCKY, "best": "highest mean latency"}
+    costs = {"mqtt.packetCost": ["1ms", "19.98ms"]}
+    assert list(il.sweep(scenario, costs).answer.chosen) == [2]
+
+    answer = il.sweep(scenario, costs, advice=True).answer
+
+    note = "Further runs decide the verdict with packetCost 19.98ms: the mean latency is "
+    assert any(warning.startswith(note) for warning in answer.warnings)
+    assert answer.passed == {1: True, 2: False} and list(answer.chosen) == [1]
 
 
 @pytest.mark.long

@@ -41,9 +41,11 @@ class Goal:
 def misses_condition(judgment: Judgment) -> bool:
     """Return whether a point fails a clause that one further run can measure.
 
-    The scenario's `check` has no figure to improve, and a capacity takes trials of its own.
+    The scenario's `check` has no figure to improve, and a capacity takes trials of its own. Nor
+    does one run show a failure that only the further runs for a doubt have found.
     """
-    return any(check.fails and not check.is_capacity for check in judgment.checks)
+    failing = [check for check in judgment.checks if check.fails]
+    return any(not check.is_capacity and not check.is_contradicted for check in failing)
 
 
 def find_troubled(judgments: Mapping[int, Judgment]) -> int | None:
@@ -125,7 +127,7 @@ def measure(goal: Goal, tables: Tables, judgment: Judgment) -> Measurement:
     if misses_condition(judgment):
         passed = False
     elif judgment.checks and judgment.verdict is not Verdict.UNDECIDED:
-        passed = True
+        passed = None if judgment.is_contradicted else True
     return Measurement(
         value if math.isfinite(value) else None,
         passed,

@@ -28,7 +28,7 @@ class Finding:
     stretch: int
     """Their length, in multiples of the scenario's."""
     overload: str = ""
-    """The queue that grows in them, for which every clause fails."""
+    """The queue that grows in them, for which the clause fails."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return its fields in JSON."""

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from itertools import product
 from typing import Callable, Sequence
 
-from .._base.definitions import CAPACITY, GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL
+from .._base.definitions import CAPACITY, GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL, THROUGHPUT
 from .._base.text import listed, noun, tell_interval
 from .._evaluation import conditions
 from .._evaluation.conditions import Clause
@@ -20,6 +20,7 @@ from .._evaluation.value import CHANCE, PHASES, LeftOut, Metric, Value
 from .._subjects import idle
 from .._subjects.publishes import ACKS
 from .findings import Finding
+from .overload import find_overload
 
 # The operations whose loss is limited, for which subscribers, and whether only when steady.
 Limited = set[tuple[str, str, bool]]
@@ -40,7 +41,7 @@ class Check:
     caveat: str = ""  # why a longer run may give the other verdict
     decisive: Check | None = None  # of the run and flow with the worst `judged`
     pooled: Value | None = None  # with `precision`: the value of all runs. `run` is then 0
-    overload: str = ""  # with `precision`: the queue that grows, for which every clause fails
+    overload: str = ""  # the queue that keeps growing, for which it fails whatever its value
     is_capacity: bool = False  # whether it is about trials at other loads, and not about the runs
     is_lower_bound: bool = False  # whether the true value is higher, by an unknown amount
     awaits_trials: bool = False  # whether it is a capacity that an unfinished sweep still lacks
@@ -59,7 +60,14 @@ class Check:
 
     @property
     def passed(self) -> bool:
-        """What was not measured does not pass."""
+        """Whether the clause is met: in the further runs, if these have decided it."""
+        if self.further and self.further.passed is not None:
+            return self.further.passed
+        return self.passed_as_written
+
+    @property
+    def passed_as_written(self) -> bool:
+        """Whether it is met without the further runs. What was not measured does not pass."""
         if self.overload or self.is_undecided:
             return False
         return not math.isnan(self.value) and self.clause.holds(self.judged)
@@ -67,6 +75,8 @@ class Check:
     @property
     def is_undecided(self) -> bool:
         """Whether the runs of `precision`, a lower bound or missing trials allow both verdicts."""
+        if self.overload:
+            return False
         return bool(self.pooled and self.caveat) or self.is_beyond_trials or self.awaits_trials
 
     @property
@@ -82,17 +92,22 @@ class Check:
     @property
     def is_contradicted(self) -> bool:
         """Whether further runs have decided it the other way."""
-        return self.further is not None and self.further.passed is (not self.passed)
+        return self.passed != self.passed_as_written
 
     @property
     def is_broken(self) -> bool:
-        """Whether it fails by its own value, and not only because the point is overloaded."""
-        return replace(self, overload="").fails
+        """Whether it fails by its own value, and not only by overload or in further runs."""
+        return self.fails and replace(self, overload="", further=None).fails
+
+    @property
+    def fails_by_overload(self) -> bool:
+        """Whether a growing queue is the reason to give. A pooled value then means nothing."""
+        return bool(self.overload) and (bool(self.pooled) or not self.is_broken)
 
     @property
     def is_told(self) -> bool:
         """Whether the verdict states its value, and not only what that leaves out."""
-        return not self.error and not self.overload and not self.fails_by_left_out
+        return not self.error and not self.fails_by_overload and not self.fails_by_left_out
 
     @property
     def fails_by_left_out(self) -> bool:
@@ -130,8 +145,22 @@ def judge(
                 check = check_point(clause, of_clause, limited, point, runs)
             awaits_trials = bool(is_capacity and check.error and evaluator.tables.unfinished)
             check = replace(check, is_capacity=is_capacity, awaits_trials=awaits_trials)
-            found[point].append(check)
+            found[point].append(_heed_growth(evaluator, check, point))
     return found
+
+
+def _heed_growth(evaluator: Evaluator, check: Check, point: int) -> Check:
+    """Fail a check if a queue keeps growing, since its value then depends on the run's length.
+
+    A throughput has a long-run figure all the same, and a capacity is that of other runs. A queue
+    that sheds work does not grow, so its figures decide.
+    """
+    if check.is_capacity or check.clause.quantity.endswith(THROUGHPUT):
+        return check
+    overload = find_overload(evaluator.tables, point)
+    if overload and overload.is_unbounded:
+        return replace(check, overload=overload.reason, caveat="")
+    return check
 
 
 def _as_recorded(clause: Clause) -> Clause:

@@ -23,8 +23,6 @@ from .findings import Finding, Findings
 from .gate import Check
 from .overload import Overload, find_overload
 
-CONTRADICTED = "further runs give the other verdict"
-
 
 class Verdict(enum.Enum):
     """How a point meets the keys `require` and `check`. The value is its mark in a table."""
@@ -57,14 +55,9 @@ class Judgment:
 
     @property
     def is_contradicted(self) -> bool:
-        """Whether the further runs for a doubt have given the other verdict."""
-        if not self.doubt:
-            return False
-        if self.verdict is Verdict.PASSES:
-            return any(check.is_contradicted for check in self.checks)
-        return all(
-            not check.caveat if check.passed else check.is_contradicted for check in self.checks
-        )
+        """Whether the further runs for a doubt have reversed the verdict."""
+        as_written = all(check.passed_as_written for check in self.checks)
+        return as_written != all(check.passed for check in self.checks)
 
 
 def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
@@ -84,12 +77,11 @@ def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
         violation = violations.get(point)
         overload = find_overload(tables, point)
         verdict = _decide(point_checks, violation, is_finished=not tables.unfinished)
-        is_hopeless = overload and overload.is_unbounded and any(map(_stays_failed, point_checks))
         judgments[point] = Judgment(
             verdict,
             point_checks,
             violation,
-            None if violation or is_hopeless else _find_doubt(point_checks),
+            None if violation else _find_doubt(point_checks),
             overload,
             not overload and stability.is_busy(tables, point),
             *_count_failures(tables, point),
@@ -112,16 +104,16 @@ def to_findings(pooled: Judgment, runs: int, stretch: int) -> Findings:
 
 
 def with_findings(judgment: Judgment, findings: Findings) -> Judgment:
-    """Return a judgment without the doubts that further runs have removed. Its verdict stays."""
+    """Return a judgment in which further runs decide each clause that they can."""
+    if not judgment.doubt:
+        return judgment
     checks = []
     for check in judgment.checks:
-        check = replace(check, further=findings.get(_name(check)))
-        if check.is_contradicted:
-            check = replace(check, caveat=CONTRADICTED)
-        elif check.further and check.further.passed is not None:
-            check = replace(check, caveat="")
-        checks.append(check)
-    return replace(judgment, checks=checks, doubt=judgment.doubt and _find_doubt(checks))
+        further = findings.get(_name(check))
+        is_decided = further and further.passed is not None
+        checks.append(replace(check, further=further, caveat="" if is_decided else check.caveat))
+    verdict = _decide(checks, judgment.violation, judgment.verdict is not Verdict.UNDECIDED)
+    return replace(judgment, verdict=verdict, checks=checks, doubt=_find_doubt(checks))
 
 
 def _name(check: Check) -> str:
@@ -154,21 +146,12 @@ def _find_violations(tables: Tables) -> dict[int, str]:
     return violations
 
 
-def _stays_failed(check: Check) -> bool:
-    """Return whether a clause fails, and a longer run in which a queue keeps growing fails it too.
-
-    A rate per second still rises to the capacity, as the start and the end of the run count less.
-    """
-    return check.fails and not check.clause.unit.endswith("/s")
-
-
 def _find_doubt(checks: Sequence[Check]) -> Check | None:
     if any(check.pooled for check in checks):  # it would be undecided instead
         return None
     if deciding := [check for check in checks if not check.passed]:
         return deciding[0] if all(check.caveat for check in deciding) else None
-    contradicted = [check for check in checks if check.is_contradicted]
-    return next((check for check in (*contradicted, *checks) if check.caveat), None)
+    return next((check for check in checks if check.caveat), None)
 
 
 def _count_failures(tables: Tables, point: int) -> tuple[int, int]:

@@ -12,7 +12,7 @@ import math
 from dataclasses import dataclass, replace
 
 from .._base.text import human, percent
-from .._evaluation import backlogs, batches, evaluator, stability
+from .._evaluation import backlogs, evaluator, stability
 from .._evaluation.flow_balance import Balance
 from .._subjects import flows, load
 from .._subjects.flows import Flow
@@ -32,8 +32,8 @@ class Overload:
     is_of_clients: bool = False
     """Whether the sign is that a round's clients fall behind their rate."""
     is_unbounded: bool = False
-    """Whether a queue grows under a load that may go on, so that there are no long-run figures. A
-    round that `precision` only repeats has an end, and clients that fall behind just send less.
+    """Whether a queue keeps growing, so that there are no long-run figures. Clients that fall
+    behind just send less.
     """
     excess: float = math.nan
     """How much more was offered than served, as a share of what was served; NaN for gossip."""
@@ -91,9 +91,7 @@ def _examine(tables: Tables, flow: Flow, point: int) -> Overload | None:
         signs.append(Overload(reason, clients.growth, is_of_clients=True, excess=clients.excess))
     if not signs:
         return None
-    sign = max(signs, key=lambda sign: sign.growth)
-    has_end = is_round and not batches.has_steady_load(*place)
-    return replace(sign, flows=(flow.name,), is_unbounded=sign.is_unbounded and not has_end)
+    return replace(max(signs, key=lambda sign: sign.growth), flows=(flow.name,))
 
 
 def _from_queue(name: str, balance: Balance) -> Overload:

@@ -18,20 +18,11 @@ from .._evaluation.intervals import DECIDING, Spread
 from .._evaluation.value import Metric
 from . import gate
 from .gate import Check, Limited
-from .overload import find_overload
 
 
 def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Check]]:
     """Return the check of each clause at each point. One with a caveat is undecided."""
-    found = gate.judge(evaluator, clauses, _check_point)
-    for point, checks in found.items():
-        # A growing queue has no long-run figures, whereas one that sheds work has them.
-        if (overload := find_overload(evaluator.tables, point)) and overload.is_unbounded:
-            found[point] = [
-                check if check.is_capacity else replace(check, overload=overload.reason, caveat="")
-                for check in checks
-            ]
-    return found
+    return gate.judge(evaluator, clauses, _check_point)
 
 
 def _check_point(

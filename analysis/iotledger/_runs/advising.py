@@ -347,7 +347,7 @@ def _choose_runs(baseline: Baseline, temporary: Path) -> tuple[tuple[int, ...], 
     is_failing = any(check.is_broken for check in whole.checks)
     for run, folder in baseline.folders.items():
         reading = _read(baseline, baseline.point, [folder], temporary)
-        lacks_failure = is_failing and not experiments.misses_condition(reading.judgment)
+        lacks_failure = is_failing and not any(check.is_broken for check in reading.judgment.checks)
         lacks_overload = whole.overload and not reading.judgment.overload
         if not lacks_failure and not lacks_overload:
             return (run,), reading

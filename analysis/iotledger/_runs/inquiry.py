@@ -63,9 +63,7 @@ class Inquiry:
         (pooled,) = judging.judge(tables, clauses).values()
         self.findings = judging.to_findings(pooled, runs, stretch)
         need = find_need(tables, heading)
-        judgment = self.judgment
-        is_settled = not judgment.doubt or judgment.is_contradicted
-        if is_settled and need is not Need.CONFIRMATION:
+        if not self.judgment.doubt and need is not Need.CONFIRMATION:
             self.is_open = False
         elif need is Need.LENGTH and not self.study.steady_loads:
             self.is_open = False

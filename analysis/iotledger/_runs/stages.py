@@ -57,8 +57,7 @@ def find_need(tables: Tables, heading: Heading) -> Need:
     if judgment.violation:
         return Need.NOTHING
     checks = judgment.checks
-    is_growing = bool(judgment.overload and judgment.overload.is_unbounded)
-    if is_growing and any(check.overload for check in checks):
+    if any(check.overload for check in checks):
         return Need.CONFIRMATION
     if any(check.fails and not check.error for check in checks):
         return Need.NOTHING
@@ -71,8 +70,9 @@ def find_need(tables: Tables, heading: Heading) -> Need:
             figure for figure in figures if not figure.is_precise(point, heading.precision)
         ]
         values = [figure.evaluated[point] for figure in imprecise]
-    if is_growing and not any(value.is_capacity for value in values):
-        return Need.NOTHING if checks else Need.CONFIRMATION
+        is_growing = judgment.overload and judgment.overload.is_unbounded
+        if is_growing and not any(value.is_capacity for value in values):
+            return Need.CONFIRMATION
     return _choose_need(tables, values)
 
 

@@ -141,7 +141,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         if flat:  # only the verdict and the reason why nothing succeeded come before it
             place = bool(condition) + (len(failures.find(tables)) == len(tables.points))
             sentences.insert(place, sweep_sentences.describe_flat(flat))
-        sentences[:0] = verdict.describe_contradictions(judgments, effective)
+        warnings += verdict.describe_contradictions(judgments, effective, tables)
         warnings += sweep_sentences.explain_failure(judgments, main, places, tables)
         warnings += sweep_sentences.write_notes(judgments, tables)
         entries += selection.read_required(reader, clauses, figures)
@@ -312,7 +312,8 @@ def _write(
                 for entry in map(selection.end_to_end, entries)
                 if (rest := selection.without(entry, told))
             ]
-    if judgment.overload and not (said and any(check.overload for check in judgment.checks)):
+    is_described = said and any(check.overload and check.pooled for check in judgment.checks)
+    if judgment.overload and not is_described:
         said.append(f"It is overloaded: {overload_sentences.describe(judgment.overload)}.")
     if broken := failures.find(tables):
         said.append(f"Nothing succeeded: {broken[point]}.")
@@ -349,7 +350,9 @@ def _find_stated(
     told_checks = verdict.told_checks(judgment.checks)
     if tables.is_staged:
         labels = {check.label for check in told_checks if check.is_told}
-    in_verdict = [check.clause for check in told_checks]
+    in_verdict = [
+        check.clause for check in told_checks if check.pooled or not check.fails_by_overload
+    ]
     places = [
         place
         for place, check in enumerate(judgment.checks)

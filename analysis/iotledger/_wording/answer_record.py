@@ -155,7 +155,7 @@ class Answer:
 
     @property
     def failed(self) -> list[int]:
-        """The points at which a run breaks the requirement, or fails the check."""
+        """The points that do not meet the requirement, or at which a run fails the check."""
         return having(self.judgments, Verdict.FAILS)
 
     @property
@@ -274,13 +274,16 @@ def _interval_field(value: Value | None) -> list[float | None] | None:
 def _check_fields(check: gate.Check) -> dict[str, Any]:
     decisive = check.decisive or check
     has_value = math.isfinite(decisive.judged) and not math.isnan(decisive.value)
+    value, run = decisive.judged if has_value else None, decisive.run or None
+    if check.further and check.is_contradicted:
+        value, run = check.further.value, None
     return {
         "label": check.clause.text,
         "sign": check.clause.sign,
         "bound": check.clause.bound,
         "unit": check.clause.unit,
-        "value": decisive.judged if has_value else None,
-        "run": decisive.run or None,
+        "value": value,
+        "run": run,
         "flow": decisive.flow if check.flow else None,
         "passed": None if check.is_undecided else check.passed,
         "left_out": check.left_out.reason if check.left_out and check.fails_by_left_out else None,

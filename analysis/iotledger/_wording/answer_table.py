@@ -201,10 +201,13 @@ def _measured(check: Check, factor: float, unit: str) -> str:
         text = over(write(check.value))
     else:
         text = check.unended or write(check.value)
-    if check.fails_by_left_out:
+    if check.further and check.is_contradicted:
+        further = OVERLOADED if check.further.overload else write(check.further.number)
+        text += f" (further runs: {further})"
+    elif check.fails_by_left_out:
         counted = "overall" if check.clause.quantity == LATENCY else "worst case"
         text += f" ({counted}: {write(check.judged)})"
-    elif check.overload:
+    elif check.fails_by_overload:
         text += " (overloaded)"
     elif check.pooled and not check.is_lower_bound:
         interval = tell_interval(*map(write, check.pooled.interval(DECIDING)))

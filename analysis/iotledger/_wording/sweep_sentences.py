@@ -108,7 +108,7 @@ def write_notes(judgments: Mapping[int, Judgment], tables: Tables) -> Iterator[s
 
 def _is_hidden(check: Check, main: Figure | None, tables: Tables, point: int) -> bool:
     """Return whether a failing clause is met by the main figure, or by all runs together."""
-    if check.error or check.overload:
+    if check.error or check.overload or check.is_contradicted:
         return False
     metrics = evaluator.of(tables).find(check.clause.term)
     shown = [metric for metric in metrics if main and metric.label == main.label]

@@ -99,8 +99,12 @@ def _of_checks(tables: Tables, checks: Mapping[int, Sequence[Check]]) -> Iterato
                 yield replace(
                     _focus(tables, figure, point, check.value),
                     write=check.clause.write,
-                    judge=None if check.is_undecided else partial(_judge, check, others_pass),
+                    judge=partial(_judge, check, others_pass) if _is_by_value(check) else None,
                 )
+
+
+def _is_by_value(check: Check) -> bool:
+    return not (check.is_undecided or check.overload or check.is_contradicted)
 
 
 def _judge(check: Check, others_pass: bool, number: float) -> bool:

@@ -23,6 +23,7 @@ from .regions import Regions
 MOST_CLAUSES = 2  # that the sentence names
 MOST_LETTERS = 300  # of a check's objection in it
 BEYOND = "the trials did not reach the rate that the condition names"
+GROWING = "a queue keeps growing"
 OPENINGS = {Verdict.PASSES: "Yes:", Verdict.FAILS: "No:", Verdict.UNDECIDED: "Undecided:", None: ""}
 
 
@@ -44,12 +45,6 @@ def write(judgment: Judgment, tables: Tables, point: int) -> str:
         doubt = told[0].caveat
         remedy = describe_remedy(tables, point)
         return f"{opening} {reasons}. {doubt[0].upper()}{doubt[1:]}; {remedy}."
-    if judgment.doubt and judgment.doubt.further and judgment.is_contradicted:
-        runs = len(tables.runs[point])
-        these = "this run" if runs == 1 else f"these {runs:,} runs"
-        other = "no" if judgment.verdict is Verdict.PASSES else "yes"
-        further = _describe_further_runs(judgment.doubt.further)
-        return f"{opening[:-1]} in {these}, but {other} in {further}: {reasons}."
     return f"{opening} {reasons}" + (f"; {TRY_PRECISION}." if judgment.doubt else ".")
 
 
@@ -59,9 +54,7 @@ def _describe_checks(judgment: Judgment, tables: Tables, point: int) -> list[str
     caveats = set()
     for check in told_checks(judgment.checks):
         mark = ""
-        if check.further and check.is_contradicted:
-            mark = f" (further runs: {_describe_finding(check, check.further)})"
-        elif judgment.doubt and check.caveat and check.further:
+        if judgment.doubt and check.caveat and check.further:
             runs = _describe_further_runs(check.further)
             finding = _describe_finding(check, check.further)
             mark = f" (unreliable: {runs} give {finding}, but do not decide it)"
@@ -73,21 +66,18 @@ def _describe_checks(judgment: Judgment, tables: Tables, point: int) -> list[str
     return [text + mark for text, mark in parts.items()]
 
 
-def describe_contradictions(judgments: Mapping[int, Judgment], regions: Regions) -> list[str]:
-    """Return the sentence with which a sweep's answer begins if further runs reverse verdicts."""
+def describe_contradictions(
+    judgments: Mapping[int, Judgment], regions: Regions, tables: Tables
+) -> list[str]:
+    """Return a note on the points of a sweep whose verdicts further runs have reversed."""
     points = [point for point, judgment in judgments.items() if judgment.is_contradicted]
     if not points:
         return []
-    check = judgments[points[0]].doubt
-    assert check and check.further
-    verdicts = noun(len(points), "verdicts")
+    check = told_checks(judgments[points[0]].checks)[0]
     example = f"with {regions.places.one(points[0])}, " if points[1:] else ""
-    outcome = "fails" if check.passed else "passes"
-    figure = "" if check.further.overload else f"the {check.label} is "
     return [
-        f"Further runs contradict the {verdicts} {regions.where(points)}: {example}it {outcome} in "
-        f"{_describe_further_runs(check.further)}, as {figure}"
-        f"{_describe_finding(check, check.further)}."
+        f"Further runs decide the {noun(len(points), 'verdicts')} {regions.where(points)}: "
+        f"{example}{tell(check, tables, points[0])}."
     ]
 
 
@@ -130,8 +120,10 @@ def tell_violation(violation: str) -> str:
 def told_checks(checks: Sequence[Check]) -> list[Check]:
     """Return the first checks that fail, or else that are undecided, or else that pass.
 
-    Of those that pass, none that is in doubt is left out.
+    Those that further runs have reversed come first, and those that fail only by overload last. Of
+    those that pass, none that is in doubt is left out.
     """
+    checks = sorted(checks, key=lambda check: (not check.is_contradicted, check.fails_by_overload))
     failing = [check for check in checks if check.fails]
     if deciding := failing or [check for check in checks if not check.passed]:
         return deciding[:MOST_CLAUSES]
@@ -143,8 +135,10 @@ def tell(check: Check, tables: Tables, point: int) -> str:
     clause = check.clause
     if check.error:
         return f"{clause.text} was not measured"
-    if check.overload and (overload := find_overload(tables, point)):
+    if check.overload and check.pooled and (overload := find_overload(tables, point)):
         return f"{overload_sentences.describe(overload)} ({tell_runs(tables, point)})"
+    if check.fails_by_overload:
+        return GROWING
     where = ""
     if check.pooled:
         details = [tell_runs(tables, point)]
@@ -155,6 +149,13 @@ def tell(check: Check, tables: Tables, point: int) -> str:
         where = f" in the worst of {len(tables.runs[point])} runs"
     bound = clause.write(clause.bound)
     against = f"against the limit of {bound}" if clause.is_upper else f"against {bound} required"
+    if check.further and check.is_contradicted:
+        further = _describe_further_runs(check.further)
+        as_written = f"{clause.write(check.judged)}{where or ' in this run'}"
+        if check.further.overload:
+            return f"{GROWING} in {further}, although the {check.label} is {as_written}"
+        value = clause.write(check.further.number)
+        return f"the {check.label} is {value} in {further} ({as_written}), {against}"
     if check.left_out and check.fails_by_left_out:
         reason, worst = check.left_out.reason, clause.write(check.left_out.number)
         if math.isnan(check.value):

@@ -62,7 +62,7 @@ class Observation:
     bound: float = math.nan
     is_wrong: bool = False  # and neither marked nor undecided
     is_doubted: bool = False  # marked, or undecided
-    is_contradicted: bool = False  # by further runs, which keeps its mark
+    is_contradicted: bool = False  # by further runs, which then decide
 
 
 def run(out: Path, jobs: int | None, seeds: range, only: Sequence[str] = ()) -> pd.DataFrame:
@@ -204,11 +204,9 @@ def observe_precise(known: Known, seed: int, stages: Stages) -> Iterator[Observa
 def observe_limits(seed: int, jobs: int | None) -> Iterator[Observation]:
     """Yield the range that `find` gives for each known limit."""
     scenario, key, truths = known_answers.known_limit()
-    # A search chooses its own run numbers. Seeds are unrelated only if they are drawn at random.
-    far_seed = random.Random(seed).randrange(1, 2**31)
     for condition, truth in truths.items():
         # A small budget makes the range wider, and no more likely to be wrong.
-        settings = {"seed": far_seed, "precision": PRECISION, "budget": "5s"}
+        settings = {"seed": seed, "precision": PRECISION, "budget": "5s"}
         limit = limits.find({**scenario, **settings}, key, condition, jobs=jobs, advice=False)
         low, high = (math.nan if end is None else end for end in limit.range)
         yield Observation(FIND, "find", 0.0, seed, condition, truth, low, low, high)
