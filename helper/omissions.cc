@@ -53,10 +53,28 @@ CheckMqtt(const ScenarioPoint& point, OmissionList& omissions)
     if (point.GetText("mqtt.mosquitto") == "2.0.16" &&
         point.GetCount("mqtt.maxQueuedMessages") == 0)
     {
-        omissions.Add(point,
-                      "mqtt.mosquitto",
-                      "that mosquitto 2.0.16 sends nothing with max_queued_messages 0. The "
-                      "simulated broker has no limit then, like the other releases");
+        omissions.AddRefusable(
+            point.GetLocation("mqtt.mosquitto"),
+            "mqtt.mosquitto",
+            "that mosquitto 2.0.16 sends nothing with max_queued_messages 0. The "
+            "simulated broker has no limit then, like the other releases",
+            "choose another release");
+    }
+    const auto checkBridge = [&](const ScenarioFields& bridge, const std::string& field) {
+        const auto id = bridge.FindText(field);
+        if (!id.empty() && !id.starts_with("broker") && point.Get<NodePlan>().Find(id))
+        {
+            omissions.AddRefusable(
+                bridge.GetLocation(field),
+                bridge.GetName(field),
+                "the client with this identifier takes over the bridge's session",
+                "choose another identifier");
+        }
+    };
+    checkBridge(point, "mqtt.bridge.localClientId");
+    for (const auto& bridge : point.GetEntries("mqtt.bridges"))
+    {
+        checkBridge(bridge, "localClientId");
     }
 }
 
@@ -140,7 +158,10 @@ CheckProtocols(const ScenarioPoint& point, OmissionList& omissions)
         {
             if (filter.starts_with(OmissionList::LOAD_AVERAGE_TOPICS))
             {
-                omissions.Add(group, "topics", OmissionList::LOAD_AVERAGES);
+                omissions.AddRefusable(group.GetLocation("topics"),
+                                       group.GetName("topics"),
+                                       OmissionList::LOAD_AVERAGES,
+                                       "remove this filter");
             }
         }
     }
@@ -225,6 +246,12 @@ Omissions::Check(const ScenarioPoint& point)
     rules::CheckProtocols(point, m_list);
     rules::CheckCameras(point, network, m_list);
     CheckOutageOmissions(point, m_list);
+}
+
+const std::vector<Diagnostic>&
+Omissions::GetRefusals() const
+{
+    return m_list.GetRefusals();
 }
 
 const std::vector<Diagnostic>&

@@ -33,6 +33,9 @@ class Omissions
     /// @return a warning for each omission that any point depends on, with its consequence.
     const std::vector<Diagnostic>& GetDiagnostics() const;
 
+    /// @return an error for each value with which a real system is known to give another result.
+    const std::vector<Diagnostic>& GetRefusals() const;
+
   private:
     OmissionList m_list;
 };

@@ -49,6 +49,11 @@ struct Outage
     {
         omissions.Add(fault->location, "faults[].node", text);
     }
+
+    void Refuse(OmissionList& omissions, const char* text, const char* remedy) const
+    {
+        omissions.AddRefusable(fault->location, "faults[].node", text, remedy);
+    }
 };
 
 /// @return the outages of the nodes of a role. That of a running node's restart takes no time.
@@ -176,9 +181,10 @@ CheckCrashes(const ScenarioPoint& point, OmissionList& omissions)
             if (outage.fault->node == attacker && outage.IsCrash() &&
                 outage.Covers(fault.GetTime("at")))
             {
-                outage.Report(omissions,
+                outage.Refuse(omissions,
                               "a crash that prevents an attack. The attack begins although its "
-                              "node is down");
+                              "node is down",
+                              "let the attack begin while its node is up");
             }
         }
     }
@@ -216,10 +222,11 @@ CheckLedger(const ScenarioPoint& point, OmissionList& omissions)
                 (outage.fault->at.IsZero() ||
                  std::any_of(peers.begin(), peers.end(), startsMeanwhile)))
             {
-                outage.Report(
+                outage.Refuse(
                     omissions,
                     "that a gateway connects to all nodes before its first call. A silent "
-                    "node delays a real one by 2 minutes, a simulated one by 20 s");
+                    "node delays a real one by 2 minutes, a simulated one by 20 s",
+                    "cut the link after every gateway's first call, or use a crash");
             }
         }
     }
@@ -231,9 +238,10 @@ CheckLedger(const ScenarioPoint& point, OmissionList& omissions)
             if (fault.type == "remove-consenter" && fault.node == outage.fault->node &&
                 outage.Covers(fault.at) && outage.end < last)
             {
-                outage.Report(omissions,
+                outage.Refuse(omissions,
                               "Raft's suspicion of eviction. A real orderer that was removed while "
-                              "it was down finds that out after 10 minutes");
+                              "it was down finds that out after 10 minutes",
+                              "remove the orderer while it is up");
             }
         }
     }
@@ -268,29 +276,33 @@ CheckQueue(const ScenarioPoint& point, OmissionList& omissions)
         const bool isFenced = outage.end - outage.fault->at >= fencing;
         if (isReplicated && outage.IsCrash() && !isFenced)
         {
-            outage.Report(omissions,
+            outage.Refuse(omissions,
                           "a change of leader when a queue broker restarts within 9 s. It goes on "
-                          "leading its partitions");
+                          "leading its partitions",
+                          "let the outage last for at least 9s");
         }
         if (isReplicated && isFenced && outage.end < length - Seconds(REBALANCE_SECONDS))
         {
-            outage.Report(omissions,
+            outage.Refuse(omissions,
                           "giving leadership back to a queue broker, which Kafka does within 5 "
-                          "minutes. The other brokers keep its load");
+                          "minutes. The other brokers keep its load",
+                          "end the load within 5 minutes of the broker's return");
         }
         if (isReplicated && outage.fault->type == "stop" &&
             point.GetCount("storage.queue.readers") > 0)
         {
-            outage.Report(omissions,
+            outage.Refuse(omissions,
                           "a consumer group that survives the stop of its coordinator. Its readers "
-                          "rejoin, and read their uncommitted records again");
+                          "rejoin, and read their uncommitted records again",
+                          "use a crash");
         }
         const Time stall = isReplicated ? outage.fault->at + fencing : length;
         if (rate * (std::min(outage.end, stall) - outage.fault->at).GetSeconds() > PRODUCER_BUFFER)
         {
-            outage.Report(omissions,
+            outage.Refuse(omissions,
                           "a producer's buffer.memory of 32 MB, which this outage would fill. The "
-                          "producer takes records without a limit");
+                          "producer takes records without a limit",
+                          "shorten the outage");
         }
     }
 }

@@ -179,6 +179,10 @@ Scenario::Scenario(ScenarioValue written, KnownPasswords known)
         unused.AddRemainingPoints(m_written);
     }
     m_unhonored = unused.GetUnhonored();
+    if (point->FindText("approximate") != "true")
+    {
+        m_unhonored.append_range(omissions.GetRefusals());
+    }
     const auto untaken = unused.GetDiagnostics(m_diagnostics);
     m_diagnostics.insert(m_diagnostics.end(), untaken.begin(), untaken.end());
     for (const auto* more :

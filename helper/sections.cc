@@ -143,6 +143,10 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "one day. If the scenario's durations (such as traffic.duration), timeouts and latest "
             "faults[].until add up to more than half a day, the default is that sum plus one day.")
             .AtLeast(NanoSeconds(1)).AsLimit(),
+        Own("approximate", Form::FLAG, "false",
+            "Whether to run a scenario although a real system is known to give another result, "
+            "because of something that is not simulated. The error that refuses such a scenario "
+            "says what differs, and becomes a warning.").Optional().NotSwept().AsOutput(),
         Own("include", Form::TEXT, "",
             "Another scenario file to use as a base. Keys in this file override those of the "
             "included file.").NotSwept().AsOutput(),

@@ -8,7 +8,6 @@
 #include "ns3/authentication-section.h"
 #include "ns3/diagnostic-code.h"
 #include "ns3/offered-load.h"
-#include "ns3/omission-list.h"
 #include "ns3/scenario-key.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
@@ -95,15 +94,16 @@ ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
         if (isPool && count > 1 && count >= settings.parties.at(settings.device))
         {
             const auto key = "authentication.parties." + party;
-            std::string omitted =
-                "a step to several nodes at once. Each authentication reaches only one node of " +
-                party + ", as in a pool of servers. ";
-            omitted +=
+            const std::string remedy =
                 settings.chosen == AuthenticationSettings::TLS
-                    ? "For a handshake of each, set authentication.device: "
-                    : "If all of them should take part, as in a group protocol, write to: all ";
-            omitted += party;
-            warnings.push_back(OmissionList::MakeWarning(point.GetLocation(key), key, omitted));
+                    ? "for a handshake of each, set authentication.device: "
+                    : "if all of them should take part, as in a group protocol, write to: all ";
+            warnings.push_back(Diagnostic::Because(DiagnosticCode::SURPRISING_VALUE,
+                                                   point.GetLocation(key),
+                                                   key,
+                                                   "each authentication reaches only one node of " +
+                                                       party + ", as in a pool of servers",
+                                                   remedy + party));
         }
     }
     ReviewRetransmissions(point, warnings);

@@ -153,16 +153,6 @@ BridgeSettings::Check(const ScenarioPoint& scenario)
     for (const auto& bridge : bridges)
     {
         bridge.CheckValues();
-        if (const auto id = bridge.FindText("localClientId");
-            !id.empty() && !id.starts_with("broker") &&
-            std::ranges::contains(scenario.GetNodeNames(), id))
-        {
-            const auto [fields, name] = bridge.Locate("localClientId");
-            fields.Warn(
-                DiagnosticCode::NOT_SIMULATED,
-                name,
-                "not simulated: the client with this identifier takes over the bridge's session");
-        }
     }
     if (const auto shared = FindSharedId(ReadLayout(scenario)))
     {

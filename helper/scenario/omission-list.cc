@@ -31,6 +31,27 @@ OmissionList::Add(const ScenarioFields& map, const std::string& field, const std
     Add(map.GetLocation(field), map.GetName(field), text);
 }
 
+void
+OmissionList::AddRefusable(const ScenarioLocation& location,
+                           const std::string& key,
+                           const std::string& text,
+                           const std::string& remedy)
+{
+    Add(location, key, text);
+    auto refusal = MakeWarning(location, key, text);
+    refusal.hint = remedy + ", or accept the difference with approximate: true";
+    if (!std::ranges::contains(m_refusals, refusal))
+    {
+        m_refusals.push_back(std::move(refusal));
+    }
+}
+
+const std::vector<Diagnostic>&
+OmissionList::GetRefusals() const
+{
+    return m_refusals;
+}
+
 const std::vector<Diagnostic>&
 OmissionList::Get() const
 {

@@ -35,7 +35,17 @@ class OmissionList
     void Add(const ScenarioLocation& location, const std::string& key, const std::string& text);
     void Add(const ScenarioFields& map, const std::string& field, const std::string& text);
 
+    /// Adds one that makes the result wrong, so that it also refuses a run. @param remedy what the
+    /// user can write instead
+    void AddRefusable(const ScenarioLocation& location,
+                      const std::string& key,
+                      const std::string& text,
+                      const std::string& remedy);
+
     const std::vector<Diagnostic>& Get() const;
+
+    /// @return an error for each place that AddRefusable has named.
+    const std::vector<Diagnostic>& GetRefusals() const;
 
     /// @return the warning of one omission.
     static Diagnostic MakeWarning(const ScenarioLocation& location,
@@ -44,6 +54,7 @@ class OmissionList
 
   private:
     std::vector<Diagnostic> m_warnings;
+    std::vector<Diagnostic> m_refusals;
     std::set<std::string> m_texts;
 };
 

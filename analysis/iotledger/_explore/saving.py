@@ -40,8 +40,11 @@ class Saver:
         self._earlier = set(folder.glob("[!.]*.yaml"))  # that this search has not found again
 
     def add_faults(self, schedule: Schedule) -> Scenario:
-        """Return the scenario with further faults."""
-        return self._scenario.copy().set("faults", self._list_faults(schedule))
+        """Return the scenario with further faults, even if they need `approximate`."""
+        scenario = self._scenario.copy().set("faults", self._list_faults(schedule))
+        if any(error.code is _core.Code.NOT_SIMULATED for error in scenario.core.find_unhonored()):
+            scenario.set("approximate", True)
+        return scenario
 
     def _list_faults(self, schedule: Schedule) -> list[Any]:
         return [*(self._keys.get("faults") or ()), *(fault.to_dict() for fault in schedule)]
