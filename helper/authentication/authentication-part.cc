@@ -25,6 +25,7 @@
 #include "ns3/run-statistics.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
+#include "ns3/start-pace.h"
 #include "ns3/step-ledger.h"
 #include "ns3/string.h"
 #include "ns3/timeout-waits.h"
@@ -410,8 +411,8 @@ class AuthenticationPart : public SimulationPart
             client->SetCosts([sockets](uint64_t bytes) { return sockets.GetRead(bytes); },
                              [sockets](uint64_t bytes) { return sockets.GetWrite(bytes); });
         }
-        // As with the default of traffic.startSpread.
-        client->SetStartTime(Seconds(random.GetValue()));
+        const Time spread = m_network.scenario.Get<StartPace>().GetSpread("authentication");
+        client->SetStartTime(Seconds(random.GetValue(0, spread.GetSeconds())));
         const auto& broker = m_mqtt->GetBrokers()[environment.broker].environment;
         m_network.connections.Watch(client, environment.name, broker.name);
         m_meter->WatchClient(*environment.node, *client, environment.strand, broker.node);

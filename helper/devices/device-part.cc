@@ -82,7 +82,7 @@ DevicePart::Install(int64_t stream)
 {
     const auto draw = CreateObject<UniformRandomVariable>();
     draw->SetStream(stream++);
-    const double spread = m_network.scenario.GetTime("devices.startSpread").GetSeconds();
+    const double spread = m_network.scenario.Get<DeviceSettings>().startSpread.GetSeconds();
     for (auto& device : m_devices)
     {
         device.delay = device.group->startDelay + Seconds(draw->GetValue(0, spread));
@@ -209,7 +209,7 @@ DevicePart::StartPrograms()
         });
     }
     m_network.BeginLoad("devices");
-    Simulator::Schedule(m_network.scenario.GetTime("devices.duration"), [this] { End(); });
+    Simulator::Schedule(m_network.scenario.Get<DeviceSettings>().duration, [this] { End(); });
 }
 
 /// @return how many random streams it took.

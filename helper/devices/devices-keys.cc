@@ -74,11 +74,12 @@ DescribeDevices()
             "When the programs start, measured from the start of the run. They still wait for a "
             "ledger (see devices.duration). Default: when the bridges and gateways are ready.")
             .Optional().AsTimer(),
-        Own("devices.startSpread", Form::TIME, "1s",
+        Own("devices.startSpread", Form::TIME, "",
             "Each device connects to its MQTT broker after a random delay, drawn uniformly between "
             "0 and this value. The start of the device's program is delayed by the same amount, "
             "and also waits until the first connection attempt has ended, unless the program "
-            "begins by setting its will."),
+            "begins by setting its will. Default: 1 s, or longer if the broker needs that "
+            "(mqtt.pacedStart); devices.duration then ends later by the difference.").Optional(),
         Own("devices.*.program", Form::TEXT, "",
             "Program (a plug-in) that each device of the group runs. If you run the scenario from "
             "a Python script, you can omit this key and pass the program as an argument.")

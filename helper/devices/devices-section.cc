@@ -15,6 +15,7 @@
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
+#include "ns3/start-pace.h"
 
 #include <algorithm>
 
@@ -121,11 +122,23 @@ class DevicesSection : public Section
         std::sort(groups.begin(), groups.end(), [](const auto& a, const auto& b) {
             return a.name < b.name;
         });
+        auto& settings = point.GetSettings<DeviceSettings>();
+        settings.duration = point.GetTime("devices.duration");
+        if (point.Find("devices.startSpread"))
+        {
+            settings.startSpread = point.GetTime("devices.startSpread");
+        }
+        else
+        {
+            // The pace of the broker does not shorten the time of the last program.
+            settings.startSpread = point.Get<StartPace>().GetSpread("devices");
+            settings.duration += settings.startSpread - Seconds(1);
+        }
         const WorkRhythm rhythm{"devices",
                                 WorkRhythm::PROGRAM,
                                 Time(),
                                 point.Has("mqtt") ? point.GetTime("mqtt.keepAlive") : Time(),
-                                point.GetTime("devices.startSpread")};
+                                settings.startSpread};
         for (const auto& group : groups)
         {
             NodeSet nodes{group.name, "devices." + group.name, {group.name, group.count}};
@@ -136,7 +149,7 @@ class DevicesSection : public Section
         }
         point.AssumeConditions("mqtt.qos");
         RunLength::Add(point, "devices.duration", {"devices.startTime"});
-        Time load = point.GetTime("devices.startSpread") + point.GetTime("devices.duration");
+        Time load = rhythm.startSpread + point.GetTime("devices.duration");
         load += point.Find("devices.startTime") ? point.GetTime("devices.startTime") : Time();
         point.GetSettings<RunLength>().AddLoad("devices.duration", load.GetSeconds());
         outline.durations["devices"] = GetSecondsOf(point, "devices.duration");

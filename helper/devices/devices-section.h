@@ -40,6 +40,8 @@ struct DeviceGroup
 struct DeviceSettings
 {
     std::vector<DeviceGroup> groups;
+    Time startSpread; //!< devices.startSpread, or its default
+    Time duration;    //!< from the start of the first program until all end
 };
 
 } // namespace iotledger

@@ -26,6 +26,7 @@
 #include "ns3/sending-period.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/start-pace.h"
 #include "ns3/string.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
@@ -251,6 +252,11 @@ MqttPart::Install(int64_t stream)
                                  environment.name,
                                  group->set->role);
         }
+        if (const auto* group = m_network.description->Find(environment.name))
+        {
+            const auto& pace = m_network.scenario.Get<StartPace>();
+            client.SetStartTime(pace.GetDelay(group->set->role, environment.node->GetId()));
+        }
         LogIn(client, environment.name, environment.broker == 0);
         if (m_tracker)
         {
@@ -431,6 +437,8 @@ MqttPart::SetUpBridges(std::size_t number)
     {
         const auto& bridge = broker.bridges[index];
         settings[index].Configure(*bridge);
+        const auto& pace = m_network.scenario.Get<StartPace>();
+        bridge->SetStartTime(pace.GetDelay("broker", number * broker.bridges.size() + index));
         const auto user = settings[index].FindText("user");
         LogIn(*bridge->GetClient(), name, bridge->remoteName == "broker", user);
         m_network.connections.Watch(bridge, name, bridge->remoteName);

@@ -26,6 +26,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/start-pace.h"
 #include "ns3/timer-list.h"
 
 #include <algorithm>
@@ -267,6 +268,13 @@ class MqttSection : public Section
             const NodeNames names{"broker", remotes, point.GetCount(key) + 1};
             NodePlan::Declare(point, {"broker", "mqtt.bridges", names, NodeTier::HUB, true});
         }
+        if (point.GetFlag("mqtt.webSocket"))
+        {
+            // libwebsockets opens these sockets, with Linux's SOMAXCONN and with TCP_NODELAY.
+            point.SetDefault("mqtt.listenBacklog", "4096");
+            point.SetDefault("mqtt.brokerNoDelay", "true");
+        }
+        StartPace::Read(point);
     }
 
     void Check(ScenarioPoint& point) const override

@@ -1,0 +1,309 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "start-pace.h"
+
+#include "ns3/broker-cost-description.h"
+#include "ns3/crypto-profile.h"
+#include "ns3/host-placement.h"
+#include "ns3/mqtt-broker-profile.h"
+#include "ns3/network-section.h"
+#include "ns3/node-plan.h"
+#include "ns3/post-quantum.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+#include <set>
+#include <stdexcept>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+/// The clients that connect at the start of a run.
+struct StartingClients
+{
+    std::map<std::string, double> groups; //!< their number by section or role
+    double all{0};
+    double assigned{0}; //!< those that may all have the same broker
+    double withKeys{0}; //!< those that register a public key as soon as they have connected
+
+    void Add(const std::string& group, double count, bool isAssigned = false)
+    {
+        groups[group] += count;
+        all += count;
+        assigned += isAssigned ? count : 0;
+    }
+
+    void Add(const std::string& group, const ScenarioFields& entry)
+    {
+        Add(group, entry.GetNumber("count"), entry.Find("broker"));
+    }
+};
+
+StartingClients
+CountStartingClients(const ScenarioPoint& point)
+{
+    const auto count = [&point](const char* key) {
+        return point.Find(key) ? point.GetNumber(key) : 0;
+    };
+    StartingClients clients;
+    for (const auto& group : point.GetEntries("traffic.publishers"))
+    {
+        if (!group.GetFlag("sleep"))
+        {
+            clients.Add("traffic", group);
+        }
+    }
+    for (const auto& group : point.GetEntries("traffic.subscribers"))
+    {
+        clients.Add("subscriber", group);
+    }
+    clients.withKeys = count("keyVerification.devices");
+    clients.Add("keyVerification", clients.withKeys);
+    for (const auto& group : point.GetEntries("devices"))
+    {
+        clients.Add("devices", group);
+        clients.withKeys += group.FindText("keys") == "true" ? group.GetNumber("count") : 0;
+    }
+    if (point.Has("platform.gateways"))
+    {
+        clients.Add("gateway", count("platform.gateways.count"), true);
+        for (const std::string role : {"provider", "application"})
+        {
+            for (const auto& group : point.GetEntries("platform." + role + "s"))
+            {
+                clients.Add(point.Has("keyVerification") ? "keyVerification" : role, group);
+                clients.withKeys += group.GetNumber("count");
+            }
+        }
+    }
+    if (const auto* parties = point.Find("authentication.parties");
+        parties && point.FindText("authentication.transport") == "mqtt")
+    {
+        for (const auto& party : parties->entries)
+        {
+            clients.Add("authentication", quantity::ParseCount(party.value.text).value_or(0));
+        }
+    }
+    const double bridges = std::max<std::size_t>(point.GetEntries("mqtt.bridges").size(), 1);
+    clients.Add("broker", count("mqtt.bridgedBrokers") * bridges, true);
+    if (point.FindText("keyVerification.registration") != "together")
+    {
+        clients.withKeys = 0;
+    }
+    return clients;
+}
+
+/// The CPU time [s] of a broker's work at the start. The estimates err on the high side.
+struct StartCosts
+{
+    double connection{0}; //!< with the client's subscriptions
+    double ping{0};
+    double delivery{0};
+};
+
+/// @return [s] of a server's full TLS handshake. It has the operations that TlsCosts charges.
+double
+EstimateServerHandshake(const ScenarioPoint& point, const CryptoProfile& host)
+{
+    using enum CryptoOperation;
+    constexpr int HASHES = 80;             // of the transcript, the key schedule and the tickets
+    constexpr uint64_t HASHED = 256;       // [B] by each of them, on average
+    constexpr uint32_t CERTIFICATE = 2048; // [bit] of rsa-2048
+    const auto cost = [&host](CryptoOperation operation, uint64_t size = 0) {
+        return host.Has(operation) ? host.GetCost(operation, size, 0.5).GetSeconds() : 0;
+    };
+    const auto group = point.FindText("network.tls.group");
+    double total = group.starts_with("p-256") ? cost(ECDSA_P256_KEYGEN) + cost(ECDH_P256_DERIVE)
+                                              : cost(X25519_KEYGEN) + cost(X25519_DERIVE);
+    for (const auto& kem : ML_KEMS)
+    {
+        total += group.ends_with(kem.name) ? cost(kem.encaps) : 0;
+    }
+    const auto certificate = point.FindText("network.tls.certificate");
+    double verification = cost(X509_VERIFY);
+    if (const auto* dsa = FindParameterSet(ML_DSAS, certificate))
+    {
+        total += cost(dsa->sign);
+        verification += cost(dsa->verify);
+    }
+    else if (certificate == "rsa-2048" && host.HasRsa(CERTIFICATE))
+    {
+        total += cost(RSA_OAEP_DECRYPT, CERTIFICATE);
+    }
+    else
+    {
+        total += cost(ECDSA_P256_SIGN);
+    }
+    if (point.FindText("network.tls.mutual") == "true")
+    {
+        total += (point.GetNumber("network.tls.chain") + 2) * verification;
+        total += 2 * host.GetTlsRemainder(TLS_TICKET_CERTIFICATE, 0.5).GetSeconds();
+    }
+    return total + HASHES * cost(SHA_256, HASHED) +
+           host.GetTlsRemainder(TLS_SERVER_FULL, 0.5).GetSeconds();
+}
+
+/// @throws std::invalid_argument if a profile cannot be read
+StartCosts
+EstimateStartCosts(const ScenarioPoint& point, const HostPlacement& host)
+{
+    constexpr int SUBSCRIBES = 2;          // of a client
+    constexpr uint64_t SMALL_PACKET = 100; // [B]
+    auto broker = MqttBrokerProfile::Read(point.GetText("mqtt.profile"));
+    if (!HasOwnBrokerProfile(point))
+    {
+        broker = broker.With(point.GetTime("mqtt.packetCost"),
+                             point.GetTime("mqtt.deliveryCost"),
+                             point.GetTime("mqtt.connectCost"),
+                             point.GetTime("mqtt.subscribeCost"));
+    }
+    const auto profile = CryptoProfile::Load(host.profile).WithGivenCosts(host.operations);
+    const Time read = profile.GetCost(CryptoOperation::SOCKET_READ, SMALL_PACKET, 0.5);
+    const Time write = profile.GetCost(CryptoOperation::SOCKET_WRITE, SMALL_PACKET, 0.5);
+    const Time ping = broker.GetPingCost() + read + write;
+    const Time delivery =
+        broker.GetDeliveryCost(MqttBrokerProfile::Load::BUSY, point.GetCount("mqtt.qos")) + write;
+    Time connection = point.GetTime("mqtt.acceptCost") + broker.GetConnectCost() + read + write +
+                      SUBSCRIBES * (ping + broker.GetSubscribeCost());
+    if (!point.GetEntries("mqtt.users").empty())
+    {
+        connection += point.GetTime("mqtt.passwordCost");
+    }
+    const bool hasTls = point.GetText("network.transport") == "tls";
+    const double handshake = hasTls ? EstimateServerHandshake(point, profile) : 0;
+    return {(connection.GetSeconds() + handshake) / host.speed,
+            ping.GetSeconds() / host.speed,
+            delivery.GetSeconds() / host.speed};
+}
+
+/// How long all clients take to connect [s].
+struct StartWindow
+{
+    double connections{0};
+    double announcements{0}; //!< in addition, for the keys that clients register
+};
+
+/// @param brokers that share the clients, each with a core of its own
+StartWindow
+FindStartWindow(const ScenarioPoint& point,
+                const StartingClients& clients,
+                const StartCosts& costs,
+                double brokers)
+{
+    constexpr double UTILIZATION = 0.5; // a queue at this load almost never has 100 entries
+    constexpr double LEAST_FREE = 0.1;  // of the CPU; pings that need more overload the broker
+    const double served = clients.assigned + (clients.all - clients.assigned) / brokers;
+    const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds();
+    const double pings = keepAlive > 0 ? served * costs.ping / keepAlive : 0;
+    const double share = UTILIZATION * std::max(1 - pings, LEAST_FREE);
+    // The key of the last device goes to all others. If the broker collects keys, it is enough
+    // that half a backlog of clients arrives during one announcement.
+    double deliveries = clients.withKeys * clients.withKeys / brokers;
+    if (deliveries > 0 && !point.GetTime("keyVerification.announceInterval").IsZero())
+    {
+        deliveries /= std::max(point.GetNumber("mqtt.listenBacklog") / 4, 1.0);
+    }
+    return {served * costs.connection / share, deliveries * costs.delivery / share};
+}
+
+/// @return the window that the slowest broker needs.
+StartWindow
+FindStartWindow(const ScenarioPoint& point, const StartingClients& clients)
+{
+    std::set<const HostPlacement*> hosts;
+    for (uint32_t number = 0; number <= GetLastBroker(point); ++number)
+    {
+        hosts.insert(&FindHost(point.Get<NetworkSettings>().hosts, NameBroker(number)));
+    }
+    // A site may have most of the clients, and only one of the brokers.
+    const bool isBySite = point.FindText("network.topology.type") == "sites" &&
+                          point.FindText("mqtt.brokerChoice") == "site";
+    const double bridged = isBySite ? 1 : std::max(point.GetNumber("mqtt.bridgedBrokers"), 1.0);
+    StartWindow longest;
+    for (const auto* host : hosts)
+    {
+        try
+        {
+            const auto costs = EstimateStartCosts(point, *host);
+            const auto window = FindStartWindow(point, clients, costs, host->shared ? 1 : bridged);
+            longest.connections = std::max(longest.connections, window.connections);
+            longest.announcements = std::max(longest.announcements, window.announcements);
+        }
+        catch (const std::invalid_argument&)
+        {
+            continue; // the check of the profile refuses the scenario
+        }
+    }
+    return longest;
+}
+
+} // namespace
+
+void
+StartPace::Read(ScenarioPoint& point)
+{
+    // A group may have an eighth of the backlog to itself, and an eighth of the rate of arrivals.
+    constexpr double GROUPS = 8;
+    constexpr double LONGEST = 1000 * 3600; // [s] within the range of a scenario's times
+    const double backlog = point.GetNumber("mqtt.listenBacklog");
+    if (backlog == 0 || !point.GetFlag("mqtt.pacedStart"))
+    {
+        return;
+    }
+    const auto clients = CountStartingClients(point);
+    if (clients.all <= backlog)
+    {
+        return;
+    }
+    const auto window = FindStartWindow(point, clients);
+    const double whole = std::min(window.connections + window.announcements, LONGEST);
+    auto& pace = point.GetSettings<StartPace>();
+    for (const auto& [group, count] : clients.groups)
+    {
+        const double share = GROUPS * std::max(count - backlog / GROUPS, 0.0) / clients.all;
+        const double least = group == "keyVerification" ? window.announcements : 0;
+        pace.m_windows[group] = std::min(whole, least + share * whole);
+    }
+    for (const std::string section : {"traffic", "keyVerification"})
+    {
+        if (pace.GetWindow(section) > 1)
+        {
+            point.SetDefault(section + ".startSpread",
+                             quantity::FormatTime(pace.GetSpread(section)));
+        }
+    }
+}
+
+Time
+StartPace::GetSpread(const std::string& section) const
+{
+    return Seconds(std::max(std::ceil(GetWindow(section)), 1.0));
+}
+
+Time
+StartPace::GetDelay(const std::string& role, uint64_t number) const
+{
+    // The multiples of the golden ratio fill the unit interval evenly, wherever they begin.
+    return Seconds(GetWindow(role) * std::fmod(static_cast<double>(number) * std::numbers::phi, 1));
+}
+
+double
+StartPace::GetWindow(const std::string& group) const
+{
+    const auto found = m_windows.find(group);
+    return found == m_windows.end() ? 0 : found->second;
+}
+
+} // namespace iotledger
+} // namespace ns3
