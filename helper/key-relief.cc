@@ -285,7 +285,8 @@ TryChanges(Scenario scenario, const std::vector<KeyChange>& changes)
     return ListPresentValues(scenario.GetPoint());
 }
 
-/// Adds the fields of a map that a change removes, as a link's rate removes its profile's downRate.
+/// Adds the fields of a map that a change removes, as a link's rate removes its profile's downRate,
+/// and a host's speed its assumed board.
 void
 KeepRemovedFields(const ScenarioValue& before,
                   const ScenarioValue& after,
@@ -295,10 +296,13 @@ KeepRemovedFields(const ScenarioValue& before,
     const auto* changed = FindValueAt(after, map);
     for (const auto& [field, location, value] : FindValueAt(before, map)->entries)
     {
-        if (changed && !changed->Find(field))
+        const auto key = JoinKey(SpellWithPositions(map), field);
+        const auto* now = changed ? changed->Find(field) : &value;
+        if (!now || (field == "profile" && now->text != value.text &&
+                     !std::ranges::contains(changes, key, &KeyChange::key)))
         {
             const auto text = WriteYamlLine(value);
-            changes.push_back({JoinKey(SpellWithPositions(map), field), text, text});
+            changes.push_back({key, text, text});
         }
     }
 }

@@ -193,11 +193,17 @@ class Migration
                        std::initializer_list<const char*> idleKeys)
     {
         const auto* found = m_scenario.FindPath(key);
-        if (!found || found->text != value)
+        if (found && found->text == value)
         {
-            return;
+            EraseIdleKeys(key, ScenarioLocation(found->location), idleKeys);
         }
-        const auto location = found->location;
+    }
+
+    /// Erases keys that had no effect, with a warning about @p key.
+    void EraseIdleKeys(const std::string& key,
+                       const ScenarioLocation& location,
+                       std::initializer_list<const char*> idleKeys)
+    {
         std::string erased;
         for (const std::string idleKey : idleKeys)
         {
@@ -267,6 +273,11 @@ class Migration
                 m_scenario = std::move(without);
             }
         }
+    }
+
+    const ScenarioValue& GetScenario() const
+    {
+        return m_scenario;
     }
 
     const std::vector<Diagnostic>& GetWarnings() const
@@ -388,6 +399,42 @@ KeepConnectionDefaults(Migration& migration)
     }
 }
 
+/// Devices were servers, a host's profile did not decide on the programs that it ran, and only
+/// schemes and device programs were charged given costs.
+void
+KeepHosts(Migration& migration)
+{
+    const auto& scenario = migration.GetScenario();
+    migration.KeepDefault("crypto.profile", "x86-server");
+    constexpr std::string_view SERVERS[]{"broker", "ca", "orderer", "peer", "queue", "store"};
+    for (const auto& [name, location, host] : GetField(scenario, "hosts").entries)
+    {
+        const auto key = "hosts." + name;
+        const auto hasOtherProfile = [&](std::initializer_list<std::string_view> profiles) {
+            const auto isOther = [&](const std::string& text) {
+                return !std::ranges::contains(profiles, text);
+            };
+            return migration.HasValue(key + ".profile", isOther) ||
+                   (!host.Find("profile") && migration.HasValue("crypto.profile", isOther));
+        };
+        if (scenario.Find("fabric") && hasOtherProfile({"x86-server", "epyc-go-1.19"}))
+        {
+            migration.AddKey(key + ".ledgerSpeed", "1");
+        }
+        if ((host.Find("nodes") || std::ranges::contains(SERVERS, name)) &&
+            hasOtherProfile({"x86-server", "epyc-go-1.19", "paper-mqtt-testbed", "raspberry-pi-4"}))
+        {
+            migration.AddKey(key + ".microcontroller", "false");
+        }
+    }
+    if (!scenario.Find("authentication") && !scenario.Find("devices"))
+    {
+        migration.EraseIdleKeys("hosts",
+                                scenario.location,
+                                {"crypto.operations", "hosts.*.operations"});
+    }
+}
+
 /// Format 1 is what releases 1.2.0 and 1.3.0 stored.
 void
 MigrateFromFormat1(Migration& migration)
@@ -409,6 +456,7 @@ MigrateFromFormat1(Migration& migration)
     }
     migration.Replace("mqtt.profile", "none", "mosquitto");
     KeepConnectionDefaults(migration);
+    KeepHosts(migration);
     migration.AddKey("mqtt.brokerChoice", "round-robin");
     migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");
 }

@@ -10,6 +10,7 @@
 #include "ns3/authentication-recorder.h"
 #include "ns3/authentication-rows.h"
 #include "ns3/diagnostic-code.h"
+#include "ns3/host-profile.h"
 #include "ns3/installation.h"
 #include "ns3/ipv4.h"
 #include "ns3/ipv6.h"
@@ -170,6 +171,7 @@ CountAuthenticationApplications(const Node& node)
 /// @param added by the id of a node, how many applications this Install has for it so far
 std::vector<Ptr<Installation>>
 PrepareParty(const std::string& party,
+             bool isDevice,
              const NodeContainer& container,
              std::vector<PartyNode>& nodes,
              std::map<uint32_t, uint16_t>& added)
@@ -179,6 +181,10 @@ PrepareParty(const std::string& party,
     for (auto node = prepared.Begin(); node != prepared.End(); ++node)
     {
         FindIpAddress(*node); // it ends the program if there is none
+        if (isDevice)
+        {
+            (*node)->GetObject<HostProfile>()->AssumeBoard();
+        }
         const auto& installation = installations.emplace_back(Installation::On(*node, party));
         PartyNode& local =
             nodes.emplace_back(PartyNode{installation->environment.name, (*node)->GetId()});
@@ -396,8 +402,9 @@ AuthenticationHelper::Install(const std::map<std::string, NodeContainer>& partie
     std::map<uint32_t, uint16_t> added;
     for (const auto& party : m_scheme.GetParties())
     {
+        const bool isDevice = nodes.empty() || nodes.size() == m_scheme.GetGroup();
         installations.push_back(
-            PrepareParty(party, parties.at(party), nodes.emplace_back(), added));
+            PrepareParty(party, isDevice, parties.at(party), nodes.emplace_back(), added));
     }
     CheckPartySizes(m_scheme, nodes);
     const auto layout = std::make_shared<SchemeLayout>(m_scheme,

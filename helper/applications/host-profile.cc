@@ -56,9 +56,11 @@ HostProfile::GetTypeId()
             .AddConstructor<HostProfile>()
             .AddAttribute("Profile",
                           "The name of a bundled host profile, or the path of a file. It lists the "
-                          "CPU time of each cryptographic and socket operation.",
+                          "CPU time of each cryptographic and socket operation. Empty: x86-server; "
+                          "but raspberry-pi-4 if Speed is 1 and the node's first application is a "
+                          "publisher, a verifying device or a scheme's device.",
                           TypeId::ATTR_GET | TypeId::ATTR_CONSTRUCT,
-                          StringValue("x86-server"),
+                          StringValue(),
                           MakeStringAccessor(&HostProfile::m_profile),
                           MakeStringChecker())
             .AddAttribute("Cores",
@@ -93,7 +95,11 @@ HostProfile::GetMachine()
     NS_ABORT_MSG_IF(!m_scheduling.empty() && m_scheduling != "fifo" && m_scheduling != "fair",
                     "HostProfile: expected fifo or fair as Scheduling, got '" << m_scheduling
                                                                               << "'");
-    if (!m_hosts)
+    if (m_profile.empty())
+    {
+        m_profile = SERVER_PROFILE;
+    }
+    if (!m_hosts->contains(m_profile))
     {
         HostPlacement placement;
         placement.nodes = NodeSelection({"*"});
@@ -101,17 +107,27 @@ HostProfile::GetMachine()
         placement.cores = m_cores;
         placement.speed = m_speed;
         placement.isFair = m_scheduling == "fair";
-        m_hosts = std::make_shared<HostHelper>(std::vector{placement});
+        m_hosts->emplace(m_profile, HostHelper({placement}));
     }
     try
     {
-        m_machine = m_hosts->Place("node" + std::to_string(GetObject<Node>()->GetId()));
+        m_machine =
+            m_hosts->at(m_profile).Place("node" + std::to_string(GetObject<Node>()->GetId()));
     }
     catch (const std::exception& error)
     {
         NS_ABORT_MSG("HostProfile: " << error.what());
     }
     return m_machine;
+}
+
+void
+HostProfile::AssumeBoard()
+{
+    if (m_profile.empty() && m_speed == 1)
+    {
+        m_profile = BOARD_PROFILE;
+    }
 }
 
 void
@@ -152,7 +168,7 @@ HostProfileHelper::SetAttribute(const std::string& name, const AttributeValue& v
 void
 HostProfileHelper::Install(const NodeContainer& nodes) const
 {
-    std::shared_ptr<HostHelper> hosts;
+    Ptr<HostProfile> first;
     TcpBuffers buffers;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
@@ -162,12 +178,19 @@ HostProfileHelper::Install(const NodeContainer& nodes) const
                     << " has a host profile already: install one, before the node's applications");
         const auto profile = m_factory.Create<HostProfile>();
         (*node)->AggregateObject(profile);
-        profile->m_hosts = hosts;
-        profile->GetMachine();
-        if (!hosts)
+        const bool isNamed = !profile->m_profile.empty(); // otherwise an application decides
+        if (first)
         {
-            hosts = profile->m_hosts;
-            buffers = LoadProgramBuffers(profile->m_profile);
+            profile->m_hosts = first->m_hosts;
+        }
+        if (isNamed)
+        {
+            profile->GetMachine();
+        }
+        if (!first)
+        {
+            first = profile;
+            buffers = isNamed ? LoadProgramBuffers(profile->m_profile) : TcpBuffers();
         }
         NodeTcpBuffers::Install(**node, buffers);
     }

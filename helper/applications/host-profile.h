@@ -12,6 +12,7 @@
 #include "ns3/node.h"
 #include "ns3/object-factory.h"
 
+#include <map>
 #include <memory>
 #include <string>
 
@@ -26,7 +27,8 @@ namespace iotledger
  * and sockets cost on it.
  *
  * It is aggregated to a node, like a mobility model, before any application is installed there. A
- * node without one gets the default, which is that of a scenario's hosts.
+ * node without one gets the default, which is that of a scenario's hosts: a server, or a board if
+ * its first application is a device's.
  */
 class HostProfile : public Object
 {
@@ -36,6 +38,9 @@ class HostProfile : public Object
     /// @return the machine, which the first call makes. It ends the program if the profile cannot
     /// be read. The profile has to be aggregated to a node.
     const Machine& GetMachine();
+
+    /// Makes the machine a board, unless it exists already, or has a Profile or a Speed.
+    void AssumeBoard();
 
     /// Applies the attributes to the machine again, after a cost profile has changed it.
     /// @param isFair the default of the attribute Scheduling
@@ -51,8 +56,12 @@ class HostProfile : public Object
     uint32_t m_cores{1};
     double m_speed{1};
     std::string m_scheduling;
-    std::shared_ptr<HostHelper> m_hosts; //!< alike nodes share it, and read their profile once
-    Machine m_machine;                   //!< without a host until it is needed
+
+    /// By profile. Alike nodes share it, and so read their profile once.
+    std::shared_ptr<std::map<std::string, HostHelper>> m_hosts{
+        std::make_shared<std::map<std::string, HostHelper>>()};
+
+    Machine m_machine; //!< without a host until it is needed
 };
 
 /**

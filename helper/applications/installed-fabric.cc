@@ -8,6 +8,7 @@
 
 #include "ns3/class-log.h"
 #include "ns3/host-profile.h"
+#include "ns3/profile-file.h"
 #include "ns3/program-results.h"
 #include "ns3/simulator.h"
 
@@ -43,10 +44,23 @@ Ptr<Installation>
 InstalledFabric::Prepare(Ptr<Node> node, const std::string& role, const std::string& name)
 {
     auto installation = Installation::On(node, role, name);
+    auto& machine = installation->environment.machine;
+    const auto place = ProfilePlace::Find(FABRIC_PROFILES, costProfile);
+    const bool hasOwnCosts = place && !place->isShipped; // measured where the servers run
+    if (role != "client")
+    {
+        NS_ABORT_MSG_IF(machine.profile->IsMicrocontroller() && !hasOwnCosts,
+                        "FabricHelper: node "
+                            << node->GetId()
+                            << " is a microcontroller, which cannot run a server of the ledger; "
+                               "give it a host profile such as raspberry-pi-4");
+        m_measuredSpeed = m_measuredSpeed.value_or(hasOwnCosts ? machine.ledgerSpeed : 1);
+    }
+    machine.ledgerSpeed = std::min(1.0, machine.ledgerSpeed / m_measuredSpeed.value_or(1));
     if (m_prepared.insert(node->GetId()).second)
     {
-        const auto& machine = installation->environment.machine;
         costs.Configure(*machine.host, *machine.disk);
+        machine.ScaleDiskSyncs();
         node->GetObject<HostProfile>()->Reapply(true);
     }
     return installation;

@@ -15,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -56,7 +57,8 @@ class InstalledFabric
     void Define();
     void BecomeReady();
 
-    std::set<uint32_t> m_prepared; //!< ids of nodes
+    std::set<uint32_t> m_prepared;         //!< ids of nodes
+    std::optional<double> m_measuredSpeed; //!< Machine::ledgerSpeed where the costs were measured
     bool m_isReady{false};
     std::vector<std::function<void()>> m_waiting;
 };

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/broadcast-verification.h"
+#include "ns3/host-profile.h"
 #include "ns3/installation.h"
 #include "ns3/key-experiment.h"
 #include "ns3/key-results.h"
@@ -151,6 +152,7 @@ KeyVerificationHelper::DoInstall(const NodeContainer& nodes)
     ApplicationContainer devices;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
+        (*node)->GetObject<HostProfile>()->AssumeBoard();
         const uint32_t number = ++*m_group->devices;
         const auto device = MakeApplication<KeyDevice>();
         const auto installation = Installation::On(*node, "device", mtptopic::ClientId(number));

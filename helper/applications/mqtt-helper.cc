@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/delivery-observer.h"
+#include "ns3/host-profile.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/inet6-socket-address.h"
 #include "ns3/installation.h"
@@ -102,6 +103,13 @@ MqttBrokerHelper::DoInstall(const NodeContainer& nodes)
     {
         const auto broker = MakeApplication<MqttBroker>();
         const auto installation = Installation::On(*node, "broker");
+        NS_ABORT_MSG_IF(
+            installation->environment.machine.profile->IsMicrocontroller() &&
+                !(IsSet("PacketCost") && IsSet("DeliveryCost")),
+            "MqttBrokerHelper: node "
+                << (*node)->GetId()
+                << " is a microcontroller, which cannot run mosquitto; give it a host profile such "
+                   "as raspberry-pi-4, or set the PacketCost and DeliveryCost of its own broker");
         equipment.Equip(*installation);
         if (installation->tls && !IsSet("Port"))
         {
@@ -144,6 +152,10 @@ MqttClientHelper::DoInstall(const NodeContainer& nodes)
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         const auto client = MakeApplication<MqttClient>();
+        if (m_role == "publisher")
+        {
+            (*node)->GetObject<HostProfile>()->AssumeBoard();
+        }
         const auto installation = Installation::On(*node, m_role);
         auto& environment = installation->environment;
         for (const char* attribute : {"ClientId", "Topic", "Filter"})

@@ -84,10 +84,6 @@ void CheckSchemeCosts(ScenarioPoint& point);
 /// Says which operations the parties of the rival `tls` compute, if any time is given. Internal.
 void DescribeTlsUse(const ScenarioPoint& point, ScenarioUse& use);
 
-/// Warns if the device has given times in a scheme, and the default profile's in the rival `tls`.
-/// Internal.
-void WarnOfDefaultTlsTimes(ScenarioPoint& point);
-
 /// Adds scheme_steps.csv and scheme_operations.csv, which need no simulation, to a description.
 /// Internal.
 void DescribeSchemes(const ScenarioPoint& point, NetworkDescription& network);

@@ -274,7 +274,6 @@ CheckSchemeCosts(ScenarioPoint& point)
     {
         CheckTlsTimes(point, index, settings.device, false);
         CheckTlsTimes(point, index, settings.tlsServer, true);
-        WarnOfDefaultTlsTimes(point);
     }
 }
 

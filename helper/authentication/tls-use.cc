@@ -7,14 +7,11 @@
 #include "authentication-section.h"
 #include "tls-flights.h"
 
-#include "ns3/diagnostic-code.h"
 #include "ns3/key-needs.h"
 #include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
-#include "ns3/text-format.h"
 
 #include <algorithm>
-#include <set>
 
 namespace ns3
 {
@@ -56,68 +53,7 @@ AddFlightOperations(const TlsFlight& flight, const CryptoProfile& profile, RoleU
     }
 }
 
-/// @return whether a scheme has a step of the device with a time that the scenario gives.
-bool
-HasGivenStepTime(const AuthenticationSettings& settings, const GivenCosts& given)
-{
-    const auto isGiven = [&given](const auto& operation) {
-        return !FindGivenCost(operation.first, given).empty();
-    };
-    for (const auto& [name, scheme] : settings.schemes)
-    {
-        for (const auto& step : scheme.GetSteps())
-        {
-            if (step.from == settings.device &&
-                (!step.time.IsZero() ||
-                 std::any_of(step.compute.begin(), step.compute.end(), isGiven)))
-            {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 } // namespace
-
-void
-WarnOfDefaultTlsTimes(ScenarioPoint& point)
-{
-    const auto& settings = point.Get<AuthenticationSettings>();
-    const auto& hosts = point.Get<NetworkSettings>().hosts;
-    const auto& host = FindHost(hosts, settings.device + "1");
-    if (host.ownProfile || point.FindWritten("crypto.profile") ||
-        !HasGivenStepTime(settings, host.operations))
-    {
-        return;
-    }
-    const auto client = MakeEndWithGivenCosts(hosts, settings.device);
-    const auto server = MakeEndWithGivenCosts(hosts, settings.tlsServer);
-    std::set<std::string> missing; // the public-key operations without a given time
-    for (const auto& flight : ListTlsFlights(point, client, server).full)
-    {
-        for (const auto& [operation, size, count] : flight.charges)
-        {
-            const auto& entry = CRYPTO_OPERATIONS[static_cast<std::size_t>(operation)];
-            if (!flight.isServer && count > 0 && entry.kind != CostKind::BY_BYTES &&
-                client.profile->GetOrigin(operation, size) != CostOrigin::GIVEN)
-            {
-                missing.emplace(entry.name);
-            }
-        }
-    }
-    if (!missing.empty())
-    {
-        point.Warn(
-            DiagnosticCode::UNSUITABLE_PROFILE,
-            "authentication.scheme",
-            Format("{} has given times in its steps, but tls takes {} from the default profile {}",
-                   settings.device,
-                   ListNames(missing, " and "),
-                   host.profile),
-            "give their times in hosts." + settings.device + ".operations, or set its profile");
-    }
-}
 
 void
 DescribeTlsUse(const ScenarioPoint& point, ScenarioUse& use)

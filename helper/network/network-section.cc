@@ -246,6 +246,11 @@ class NetworkSection : public Section
         {
             const auto& name = point.Get<NetworkSettings>().hosts[i].name;
             auto& host = hosts.Put(name, *hosts.Find(name));
+            if (HasOnlyAssumedBoards(point, name))
+            {
+                host.Put("profile", ScenarioValue::MakeScalar(BOARD_PROFILE));
+                host.Put("speed", ScenarioValue::MakeScalar("1"));
+            }
             for (const auto& [field, own] : {std::pair{"tcp.sendBuffer", buffers[i].send},
                                              std::pair{"tcp.receiveBuffer", buffers[i].receive}})
             {
@@ -301,6 +306,14 @@ class NetworkSection : public Section
 const NetworkSection NETWORK_SECTION("network");
 
 } // namespace
+
+bool
+HasOnlyAssumedBoards(const ScenarioPoint& point, const std::string& host)
+{
+    return std::ranges::all_of(point.Get<NetworkSettings>().hosts, [&host](const auto& placement) {
+        return placement.name != host || placement.isAssumed;
+    });
+}
 
 std::vector<LinkOverride>
 ReadLinks(const ScenarioFields& scenario)

@@ -51,6 +51,9 @@ struct NetworkSettings
     DelayMatrix delays;               //!< between sites, in their order
 };
 
+/// @return whether all nodes of an entry of `hosts` have an assumed board: see AssumeBoards.
+bool HasOnlyAssumedBoards(const ScenarioPoint& point, const std::string& host);
+
 std::vector<LinkOverride> ReadLinks(const ScenarioFields& scenario); //!< `network.links:`
 std::vector<SiteSpec> ReadSites(const ScenarioFields& scenario);     //!< @throws ScenarioError
 DelayMatrix ReadDelays(ScenarioFields& scenario);                    //!< @throws ScenarioError

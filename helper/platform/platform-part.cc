@@ -6,13 +6,13 @@
 
 #include "platform-part.h"
 
-#include "ns3/scale-time.h"
 #include "ns3/counted.h"
 #include "ns3/draw-recorder.h"
 #include "ns3/freezer.h"
 #include "ns3/key-verification-part.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/network-description.h"
+#include "ns3/scale-time.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
@@ -36,6 +36,32 @@ const std::string METHOD = "PUT"; // of all requests
 // What a device answers if a service that it asked in turn has not answered it.
 // nexus-lab/iot-service-blockchain-samples, parrot/common/constants.go.
 constexpr int32_t NO_ANSWER = -1;
+
+/// Runs a provider's own computations in its client's process. Their times are those of its
+/// machine, so Machine::ledgerSpeed, which slows that process, must not slow them.
+class ProviderProcessor : public Executor
+{
+  public:
+    ProviderProcessor(Ptr<Executor> process, double ledgerSpeed)
+        : m_process(std::move(process)),
+          m_ledgerSpeed(ledgerSpeed)
+    {
+    }
+
+    void Submit(Time duration, Task done) override
+    {
+        m_process->Submit(ScaleTime(duration, m_ledgerSpeed), std::move(done));
+    }
+
+    Time GetBusyTime() const override
+    {
+        return m_process->GetBusyTime();
+    }
+
+  private:
+    Ptr<Executor> m_process;
+    double m_ledgerSpeed;
+};
 
 const PartMaker PLATFORM_PART("platform", [](Simulation& simulation) {
     const auto* mqtt = simulation.Find<MqttPart>();
@@ -93,10 +119,9 @@ PlatformPart::AddNodes()
         for (uint32_t i = 0; i < group.count; ++i)
         {
             const auto number = m_devices.size();
-            m_devices.push_back(
-                {AddMember("provider" + std::to_string(number + 1)),
-                 &group,
-                 CreateObject<ServiceProvider>()});
+            m_devices.push_back({AddMember("provider" + std::to_string(number + 1)),
+                                 &group,
+                                 CreateObject<ServiceProvider>()});
         }
     }
     for (const auto& group : platform.applications)
@@ -104,10 +129,9 @@ PlatformPart::AddNodes()
         for (uint32_t i = 0; i < group.count; ++i)
         {
             const auto number = m_applications.size();
-            m_applications.push_back(
-                {AddMember("application" + std::to_string(number + 1)),
-                 &group,
-                 CreateObject<ArrivalSchedule>()});
+            m_applications.push_back({AddMember("application" + std::to_string(number + 1)),
+                                      &group,
+                                      CreateObject<ArrivalSchedule>()});
         }
     }
     m_gateways.AddNodes();
@@ -260,11 +284,8 @@ PlatformPart::InstallDevice(Device& device, int64_t stream)
     Ptr<Executor> processor = member.environment.machine.host;
     if (!member.link)
     {
-        processor = m_nodes.GetEnvironment(member.name).process;
-        TimeValue time; // it is of the provider's own machine, unlike the costs of that process
-        action->GetAttribute("ComputeTime", time);
-        time.Set(ScaleTime(time.Get(), m_nodes.GetMachine(member.name).ledgerSpeed));
-        action->SetAttribute("ComputeTime", time);
+        processor = CreateObject<ProviderProcessor>(m_nodes.GetEnvironment(member.name).process,
+                                                    m_nodes.GetMachine(member.name).ledgerSpeed);
     }
     auto handler = action->MakeHandler(processor);
     if (const auto name = device.group->fields.find("handler"); name != device.group->fields.end())
@@ -273,7 +294,7 @@ PlatformPart::InstallDevice(Device& device, int64_t stream)
             OWN_HANDLERS.Make(name->second, device.group->parameters, member.name, *processor);
         m_network.faults.AddProgram(member.name, *own);
         m_handlers.push_back(own);
-        handler = [own = own.get()](const auto& request, const auto& respond) {
+        handler = [own = own.get(), processor](const auto& request, const auto& respond) {
             own->Handle(request, respond);
         };
     }

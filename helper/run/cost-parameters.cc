@@ -9,6 +9,7 @@
 #include "ns3/cost-models.h"
 #include "ns3/factor-rules.h"
 #include "ns3/network-description.h"
+#include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -124,12 +125,29 @@ FindGreatestText(const ScenarioValue& value)
     return greatest.text;
 }
 
+/// @return the printed scenario, with the speed of each host whose nodes all have an assumed board.
+ScenarioValue
+PrintWithBoardSpeeds(const ScenarioPoint& point)
+{
+    auto scenario = point.Print();
+    auto hosts = GetField(scenario, "hosts");
+    for (auto& [name, location, host] : hosts.entries)
+    {
+        if (HasOnlyAssumedBoards(point, name))
+        {
+            host.Put("speed", ScenarioValue::MakeScalar("1"));
+        }
+    }
+    scenario.Put("hosts", std::move(hosts));
+    return scenario;
+}
+
 /// Makes the rows for ListCostParameters.
 class ParameterList
 {
   public:
     ParameterList(const ScenarioPoint& point, const NetworkDescription& network)
-        : m_scenario(point.Print()),
+        : m_scenario(PrintWithBoardSpeeds(point)),
           m_takers(point, network)
     {
     }
@@ -237,6 +255,10 @@ class ParameterList
             if (row.source == "profile")
             {
                 row.profile = ProfilePlace::NameOf(map.Find("profile")->text);
+            }
+            else if (key.GetName() == "hosts.*.speed" && !map.Find("profile"))
+            {
+                row.profile = BOARD_PROFILE;
             }
             Add(std::move(row), text, {factor, key.GetNeeds()}, entry.place);
         };

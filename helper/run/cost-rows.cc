@@ -44,7 +44,8 @@ ParameterRow::Describe()
             "Where the value comes from: profile, built-in or written. A written value that equals "
             "the profile's or the built-in value counts as that value."),
         Column("profile", &Row::profile, "",
-            "Name of the profile that gives the value. Empty for other sources."),
+            "Name of the profile that gives the value, or of the assumed board to which a host's "
+            "speed refers. Otherwise empty."),
         Column("factor", &Row::factor, "",
             "Name under which iot-ledger sensitivity varies the parameter. Rows with the same name "
             "are varied together."),

@@ -191,7 +191,7 @@ class GuestLedgerPart : public SimulationPart
         const auto label = domain.substr(0, domain.find('.')); // org1
         NodeEnvironment environment = participant.environment;
         environment.name = "ca-" + label;
-        environment.process = CreateObject<Process>(participant.machine.host);
+        environment.process = participant.machine.MakeLedgerProcess();
         environment.crypto = CreateObjectWithAttributes<Crypto>("Execution", StringValue("real"));
         environment.crypto->SetProfile(participant.machine.profile);
         m_stream += environment.process->AssignStreams(m_stream);

@@ -146,7 +146,7 @@ class Catalog:
             name: tuple[str, ...] = (parameter.factor,)
             if parameter.figure:
                 name += (self._profiles[parameter.key].digest,)
-            elif parameter.host and _has_key(parameter):
+            elif parameter.host and _has_key(parameter) and not parameter.is_of_assumed_board:
                 name = (parameter.host.rstrip("0123456789"), _field_of(parameter), parameter.text)
             joint.setdefault(name, []).append(parameter)
         for alike in joint.values():
@@ -157,6 +157,8 @@ class Catalog:
         first = alike[0]
         if first.figure:
             return energy.of_figure(alike, self._profiles[first.key])
+        if first.is_of_assumed_board:
+            return factors.of_assumed_board(first)
         if not _has_key(first):
             return factors.of_text(first.factor, first.text)
         with contextlib.suppress(LookupError):  # its key has a list's entry, or no value of its own

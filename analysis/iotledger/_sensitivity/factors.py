@@ -40,6 +40,7 @@ class Parameter(NamedTuple):
     value: float
     unit: str
     source: str
+    profile: str
     factor: str
     varied: str
 
@@ -47,6 +48,11 @@ class Parameter(NamedTuple):
     def is_flag(self) -> bool:
         """Whether its value is true or false."""
         return self.text in OPPOSITES
+
+    @property
+    def is_of_assumed_board(self) -> bool:
+        """Whether it is the speed of a host that has no profile in the scenario."""
+        return bool(self.profile) and self.source != "profile"
 
 
 class Change(NamedTuple):
@@ -168,6 +174,14 @@ def of_text(key: str, value: str) -> Factor:
     """A key that is true or false, or that has a value with any unit, such as a rate per second."""
     scaled = None if value in OPPOSITES else partial(multiple, value)
     return Factor(key, kind_of(key), value, lambda text: Change({key: text}), scaled)
+
+
+def of_assumed_board(speed: Parameter) -> Factor:
+    """The speed of an assumed board. A change names the board, or it would refer to a server."""
+    profile = {f"hosts.{speed.host}.profile": speed.profile}
+    return replace(
+        of_text(speed.key, speed.text), change=lambda text: Change({**profile, speed.key: text})
+    )
 
 
 def of_delays(name: str, matrix: list[list[str]]) -> Factor:
