@@ -75,9 +75,10 @@ LeavesSystemOut(const Diagnostic& warning, const ScenarioPoint& point)
     {
         return IsWithin(name, "wifi") || (key && DescribesSystem(*key)) || IsWithin(name, "hosts");
     }
-    if (warning.code != DiagnosticCode::NO_EFFECT || !key)
+    if (warning.code != DiagnosticCode::NO_EFFECT || !key || name == "traffic.subscribers")
     {
-        return warning.code == DiagnosticCode::NO_EFFECT && name == "network.tls";
+        return warning.code == DiagnosticCode::NO_EFFECT &&
+               (name == "network.tls" || name == "traffic.subscribers");
     }
     if (!DescribesSystem(*key) || key->GetConditions().empty() ||
         key->GetName().find_first_of("[*") != std::string::npos)
