@@ -115,39 +115,6 @@ CheckHosts(const ScenarioPoint& point, OmissionList& omissions)
     }
 }
 
-/// doc/trust.rst. If a machine has all nodes, network.link describes its loopback interface.
-void
-CheckSharedMachines(const ScenarioPoint& point, LazyNetwork& lazy, OmissionList& omissions)
-{
-    const auto& hosts = point.Get<NetworkSettings>().hosts;
-    const auto mayMixRoles = [](const auto& host) { return host.shared && !host.isRole; };
-    if (std::none_of(hosts.begin(), hosts.end(), mayMixRoles))
-    {
-        return;
-    }
-    const auto& network = lazy.Get();
-    std::map<std::string, std::set<std::string>> roles; // by entry of hosts
-    for (const auto& nodes : network.GetGroups())
-    {
-        roles[nodes.host->name].insert(nodes.set->role);
-    }
-    for (const auto& nodes : network.GetGroups())
-    {
-        const auto& host = *nodes.host;
-        if (host.shared && roles.size() > 1 && roles[host.name].size() > 1 &&
-            nodes.linkEntries.empty() && nodes.link.delay.IsStrictlyPositive())
-        {
-            omissions.Add(
-                host.location,
-                "hosts." + host.name + ".shared",
-                "a loopback interface. Nodes on a shared machine keep their own links, so "
-                "messages between them cross the link of " +
-                    nodes.GetFirstName() + "; set its delay in network.links");
-            return;
-        }
-    }
-}
-
 /// doc/mqtt.rst, doc/tls.rst and doc/serve.rst
 void
 CheckProtocols(const ScenarioPoint& point, OmissionList& omissions)
@@ -232,7 +199,7 @@ Omissions::Check(const ScenarioPoint& point)
 {
     rules::LazyNetwork network(point);
     const OfferedLoad load = LinkOmissions::DescribeLoad(point);
-    if (LinkOmissions::MayApply(point, load))
+    if (LinkOmissions::MayApply(point))
     {
         LinkOmissions(point, network.Get(), m_list).Check(load);
     }
@@ -241,7 +208,6 @@ Omissions::Check(const ScenarioPoint& point)
         rules::CheckMqtt(point, m_list);
     }
     rules::CheckHosts(point, m_list);
-    rules::CheckSharedMachines(point, network, m_list);
     rules::CheckRadioEnergy(point, network, m_list);
     rules::CheckProtocols(point, m_list);
     rules::CheckCameras(point, network, m_list);

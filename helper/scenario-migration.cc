@@ -459,6 +459,10 @@ MigrateFromFormat1(Migration& migration)
     KeepHosts(migration);
     migration.AddKey("mqtt.brokerChoice", "round-robin");
     migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");
+    migration.AddKey("network.autoPackets", "false");
+    migration.AddKey("network.loopback", "never");
+    migration.AddKey("network.natFiltering", "false");
+    migration.AddKey("network.serverRadios", "true");
 }
 
 /// Each further step raises the format.

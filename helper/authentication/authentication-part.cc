@@ -9,6 +9,7 @@
 #include "ns3/authentication-recorder.h"
 #include "ns3/authentication-rows.h"
 #include "ns3/authentication-section.h"
+#include "ns3/carrier-nat.h"
 #include "ns3/cell-station.h"
 #include "ns3/counted.h"
 #include "ns3/draw-recorder.h"
@@ -137,6 +138,7 @@ class AuthenticationPart : public SimulationPart
     {
         m_ended = std::move(ended);
         m_meter->Start();
+        SetInitialSilences();
         ScheduleTask(Time(), [this] { StartPrograms(); });
     }
 
@@ -228,6 +230,28 @@ class AuthenticationPart : public SimulationPart
         const auto node = CreateObject<Node>();
         Names::Add(name, node);
         return {node, name, m_network.hosts.Place(name), nullptr, nullptr, m_network.transport};
+    }
+
+    /// Tells the NATs how long their nodes are silent between two authentications, so that the
+    /// first one fares as in the steady state.
+    void SetInitialSilences() const
+    {
+        const auto& scenario = m_network.scenario;
+        const auto owner = m_settings.GetOwner();
+        const auto& plan = scenario.Get<NodePlan>();
+        const Time interval = plan.GetSets()[plan.FindRole(owner).front()].rhythm.interval;
+        for (const auto& party : m_scheme.GetParties())
+        {
+            const double share = static_cast<double>(m_settings.parties.at(party)) /
+                                 m_settings.parties.at(owner); // of its nodes that an owner has
+            for (const auto& placed : m_environments.at(party))
+            {
+                if (auto* nat = CarrierNat::Find(placed.node->GetId()))
+                {
+                    nat->SetInitialSilence(Seconds(interval.GetSeconds() * std::min(share, 1.0)));
+                }
+            }
+        }
     }
 
     std::shared_ptr<const SchemeLayout> MakeLayout() const

@@ -425,6 +425,8 @@ class AuthenticationSection : public Section
     void Check(ScenarioPoint& point) const override
     {
         point.Attempt({}, [&] { CheckTransport(point); });
+        point.Attempt({"network"}, [&] { CheckPartyLinks(point); });
+        point.Attempt({"network"}, [&] { CheckPartyNats(point); });
         point.Attempt({"hosts", "crypto.profile", "crypto.operations"},
                       [&] { CheckSchemeCosts(point); });
         AddAuthenticationWork(point);

@@ -98,6 +98,13 @@ void ReviewScheme(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
 /// Adds the messages of the scheme to simulate. Internal.
 void DescribeSchemeLoad(const ScenarioPoint& point, OfferedLoad& load);
 
+/// Refuses a scheme of three or more parties whose device has a link profile, if the scenario says
+/// nothing of the other parties' links: one of them may be a sensor. @throws ScenarioError
+void CheckPartyLinks(const ScenarioPoint& point);
+
+/// Refuses a TCP connection that is opened to a party behind a NAT. @throws ScenarioError
+void CheckPartyNats(const ScenarioPoint& point);
+
 } // namespace iotledger
 } // namespace ns3
 

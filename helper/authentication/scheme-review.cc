@@ -155,10 +155,7 @@ DescribeSchemeLoad(const ScenarioPoint& point, OfferedLoad& load)
             auto& own = load.nodes["authentication.parties." + party];
             own.byteRate +=
                 rate * messages * static_cast<double>(bytes) / settings.parties.at(party);
-            own.largestMessage = std::max(own.largestMessage, bytes);
             own.isAddressed = own.isAddressed.value_or(party == step.to); // by its first message
-            own.usesTcp = isTls || point.GetText("authentication.transport") != "udp" ||
-                          settings.CallsLedger(party);
         }
     }
 }

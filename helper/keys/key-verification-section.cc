@@ -415,7 +415,6 @@ class KeyVerificationSection : public Section
     {
         constexpr double HEADERS = 40; // [B] of IPv4 and TCP, which each message has at least
         auto& own = load.nodes[KEYS + "devices"];
-        own.largestMessage = point.GetSize(KEYS + "payload");
         own.isAddressed = true;
         if (const auto& senders = point.Get<KeySettings>().load)
         {
@@ -425,9 +424,9 @@ class KeyVerificationSection : public Section
                                      ? 1
                                      : 1 / point.GetNumber(KEYS + "devices");
             const bool asksAll = point.GetText(KEYS + "verification.type") == "broadcast";
-            own.byteRate =
-                OfferedLoad::GetArrivalRate(*senders, point.GetTime(KEYS + "duration")) *
-                (share * static_cast<double>(own.largestMessage) + (asksAll ? 3 * HEADERS : 0));
+            own.byteRate = OfferedLoad::GetArrivalRate(*senders, point.GetTime(KEYS + "duration")) *
+                           (share * static_cast<double>(point.GetSize(KEYS + "payload")) +
+                            (asksAll ? 3 * HEADERS : 0));
         }
     }
 

@@ -393,6 +393,7 @@ MqttPart::NeedsTracker() const
     }
     return !scenario.Has("traffic") || std::any_of(sections.begin(), sections.end(), isOther) ||
            !m_network.faults.IsEmpty() || HasFidelity(scenario, "packet") ||
+           !m_network.description->GetPacketNeeds().IsEmpty() ||
            !scenario.Get<BrokerRefusals>().key.empty() || CarrierNat::IsUsed();
 }
 

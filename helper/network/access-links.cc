@@ -7,16 +7,72 @@
 #include "access-links.h"
 
 #include "ns3/node-list.h"
+#include "ns3/node-plan.h"
 #include "ns3/node.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 
 #include <algorithm>
+#include <array>
 
 namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
+
+/// @return whether `network.link` is a radio. Jitter alone is not: wide-area links have it too.
+bool
+HasGeneralRadio(const ScenarioFields& scenario)
+{
+    const auto profile = scenario.FindText("network.link.profile");
+    return (!profile.empty() && profile != "none") ||
+           (scenario.Find("network.link.duty") && scenario.GetNumber("network.link.duty") < 1) ||
+           (scenario.Find("network.link.sleepAfter") &&
+            !scenario.GetTime("network.link.sleepAfter").IsZero());
+}
+
+/// @return the link of `profile: none`.
+FlowNetwork::LinkSpec
+MakeDefaultWire()
+{
+    return {quantity::ParseRate(ScenarioSchema::Get("network.link.rate").GetDefault()).value(),
+            quantity::ParseTime(ScenarioSchema::Get("network.link.delay").GetDefault()).value(),
+            0};
+}
+
+std::string
+NameGeneralKey(GeneralLink general, const std::string& field)
+{
+    return general == GeneralLink::ACCESS  ? "network.link." + field
+           : general == GeneralLink::TRUNK ? "network.trunk." + field
+                                           : "";
+}
+
+} // namespace
+
+GeneralLink
+FindGeneralLink(const ScenarioFields& scenario, const NodeSet& nodes)
+{
+    if (nodes.hasTrunk)
+    {
+        return GeneralLink::TRUNK;
+    }
+    const bool isWired = nodes.tier != NodeTier::CLIENT && HasGeneralRadio(scenario) &&
+                         !scenario.GetFlag("network.serverRadios");
+    return isWired ? GeneralLink::WIRE : GeneralLink::ACCESS;
+}
+
+bool
+DescribesLink(const ScenarioValue& link)
+{
+    const std::array
+        fields{"profile", "rate", "downRate", "delay", "loss", "jitter", "duty", "sleepAfter"};
+    return link.IsScalar() || // the name of a profile
+           std::ranges::any_of(fields, [&link](const char* field) { return link.Find(field); });
+}
 
 AccessLinks::AccessLinks(const ScenarioFields& scenario, int64_t stream)
     : m_general(Read(scenario, "network.link.")),
@@ -52,11 +108,11 @@ AccessLinks::FindEntries(const std::string& node) const
 
 LinkDescription
 AccessLinks::Describe(const std::vector<std::size_t>& entries,
-                      bool hasTrunk,
+                      GeneralLink general,
                       FlowNetwork::LinkSpec link) const
 {
     LinkDescription description;
-    if (const auto* whole = Apply(entries, hasTrunk, link))
+    if (const auto* whole = Apply(entries, general, link))
     {
         description.profile = whole->profile;
         if (whole->energy)
@@ -73,9 +129,9 @@ AccessLinks::Describe(const std::vector<std::size_t>& entries,
 }
 
 std::string
-AccessLinks::GetRateKey(const std::string& node, bool hasTrunk, bool isDown) const
+AccessLinks::GetRateKey(const std::string& node, GeneralLink general, bool isDown) const
 {
-    std::string key = hasTrunk ? "network.trunk.rate" : "network.link.rate";
+    std::string key = NameGeneralKey(general, "rate");
     const auto apply = [&](const Settings& settings, const std::string& place) {
         if (isDown && settings.downRate)
         {
@@ -86,7 +142,7 @@ AccessLinks::GetRateKey(const std::string& node, bool hasTrunk, bool isDown) con
             key = place + ".rate";
         }
     };
-    if (!hasTrunk)
+    if (general == GeneralLink::ACCESS)
     {
         apply(m_general, "network.link");
     }
@@ -99,27 +155,27 @@ AccessLinks::GetRateKey(const std::string& node, bool hasTrunk, bool isDown) con
 
 std::string
 AccessLinks::GetKey(const std::vector<std::size_t>& entries,
-                    bool hasTrunk,
+                    GeneralLink general,
                     const std::string& field) const
 {
-    std::string place = hasTrunk ? "network.trunk" : "network.link";
+    std::string key = NameGeneralKey(general, field);
     for (const auto number : entries)
     {
         if (m_entries[number].fields.count(field) > 0)
         {
-            place = "network.links[" + std::to_string(number) + "]";
+            key = NameListEntry("network.links", number) + "." + field;
         }
     }
-    return place + "." + field;
+    return key;
 }
 
 void
 AccessLinks::Adjust(uint32_t node,
                     const std::string& name,
-                    bool hasTrunk,
+                    GeneralLink general,
                     FlowNetwork::LinkSpec& link)
 {
-    const auto* whole = Apply(FindEntries(name), hasTrunk, link);
+    const auto* whole = Apply(FindEntries(name), general, link);
     const Use use{link.radio, whole ? whole->energy : nullptr, whole && !whole->profile.empty()};
     if (use.radio)
     {
@@ -167,7 +223,7 @@ AccessLinks::GetProfileDigests() const
 
 const AccessLinks::Settings*
 AccessLinks::Apply(const std::vector<std::size_t>& entries,
-                   bool hasTrunk,
+                   GeneralLink general,
                    FlowNetwork::LinkSpec& link) const
 {
     const Settings* whole = nullptr;
@@ -187,9 +243,13 @@ AccessLinks::Apply(const std::vector<std::size_t>& entries,
             attributes[attribute] = value;
         }
     };
-    if (!hasTrunk)
+    if (general == GeneralLink::ACCESS)
     {
         apply(m_general);
+    }
+    else if (general == GeneralLink::WIRE)
+    {
+        link = MakeDefaultWire();
     }
     for (const auto number : entries)
     {

@@ -25,6 +25,22 @@ namespace iotledger
 {
 
 class ScenarioFields;
+struct NodeSet;
+struct ScenarioValue;
+
+/// What describes the link of a node, as far as `network.links` does not. @ingroup iot-ledger
+enum class GeneralLink
+{
+    ACCESS, //!< `network.link`
+    TRUNK,  //!< `network.trunk`
+    WIRE,   //!< the defaults of `network.link`: the node is a server, and that key has a radio
+};
+
+GeneralLink FindGeneralLink(const ScenarioFields& scenario, const NodeSet& nodes);
+
+/// @return whether `network.link`, `network.trunk` or an entry of `network.links` says what the
+/// link is like, and not only its NAT, queue or fidelity. @ingroup iot-ledger
+bool DescribesLink(const ScenarioValue& link);
 
 /// The link between an end node and its switch. @ingroup iot-ledger
 struct LinkDescription
@@ -37,7 +53,7 @@ struct LinkDescription
     std::optional<DataRate> downRate{}; //!< to the node; nothing: the same
     Time delay{};           //!< one way. Of a station, that between its access point and the switch
     double loss{0};         //!< share of packets lost, in each direction
-    bool hasPackets{false}; //!< its `fidelity` is packet
+    bool hasPackets{false}; //!< its `fidelity` is packet; see also PacketNeeds
     std::optional<RadioEnergy> energy{}; //!< of its profile or cell
 
     /// A Radio like that of the node, which is not used; null: the link behaves as a wire.
@@ -80,20 +96,24 @@ class AccessLinks
 
     /// @return what Adjust makes of @p link, without its fidelity. @param entries of FindEntries
     LinkDescription Describe(const std::vector<std::size_t>& entries,
-                             bool hasTrunk,
+                             GeneralLink general,
                              FlowNetwork::LinkSpec link) const;
 
-    /// @return the key that sets the rate of a node's link. @param isDown towards the node
-    std::string GetRateKey(const std::string& node, bool hasTrunk, bool isDown) const;
+    /// @return the key that sets the rate of a node's link; empty if none does.
+    /// @param isDown towards the node
+    std::string GetRateKey(const std::string& node, GeneralLink general, bool isDown) const;
 
-    /// @return the key that sets a field of a link, such as `delay` or `duty`.
+    /// @return the key that sets a field of a link, such as `delay` or `duty`; empty if none does.
     /// @param entries of FindEntries
     std::string GetKey(const std::vector<std::size_t>& entries,
-                       bool hasTrunk,
+                       GeneralLink general,
                        const std::string& field) const;
 
-    /// Changes the link of a node. @param node its id @param hasTrunk `network.link` is not for it
-    void Adjust(uint32_t node, const std::string& name, bool hasTrunk, FlowNetwork::LinkSpec& link);
+    /// Changes the link of a node. @param node its id
+    void Adjust(uint32_t node,
+                const std::string& name,
+                GeneralLink general,
+                FlowNetwork::LinkSpec& link);
 
     Use GetUse(uint32_t node) const; //!< @param node the id of one that was adjusted, or of another
 
@@ -120,7 +140,7 @@ class AccessLinks
     /// Applies the settings to a link, and gives it a Radio if it needs one.
     /// @return the last of them that names a profile; null if none does
     const Settings* Apply(const std::vector<std::size_t>& entries,
-                          bool hasTrunk,
+                          GeneralLink general,
                           FlowNetwork::LinkSpec& link) const;
 
     /// @param prefix of the link's keys in @p fields

@@ -43,22 +43,6 @@ FindHostField(const ValueContext& value, const NodeDescription& nodes, const std
     return value.point.Find("hosts")->Find(nodes.host->name)->FindPath(field);
 }
 
-/// @return false if it is certain that two groups of nodes have no connection with each other.
-bool
-MayConnect(const ScenarioUse& use, const NodeDescription& one, const NodeDescription& other)
-{
-    const auto isBrokerOf = [](const NodeDescription& broker, const NodeDescription& client) {
-        return broker.set->role == "broker" && (client.broker || client.set->role == "guest");
-    };
-    const auto isOfLedger = [&use](const NodeDescription& nodes) {
-        const bool isOnlyOfMqtt = nodes.broker && nodes.ledger.organizations.empty();
-        return !isOnlyOfMqtt && nodes.set->role != "broker" && use.Get(nodes).partners.empty();
-    };
-    return isBrokerOf(one, other) || isBrokerOf(other, one) ||
-           use.Get(one).partners.count(other.set->role) > 0 ||
-           (isOfLedger(one) && isOfLedger(other));
-}
-
 /// @return whether nodes that have the @p given costs are charged the cost that @p value names.
 bool
 IsCharged(const ValueContext& value, const NodeDescription& nodes, const GivenCosts& given)
@@ -108,6 +92,23 @@ ScenarioUse::Get(const NodeDescription& nodes) const
     static const RoleUse ordinary;
     const auto found = roles.find(nodes.set->role);
     return found == roles.end() ? ordinary : found->second;
+}
+
+bool
+ScenarioUse::MayConnect(const NodeDescription& one, const NodeDescription& other) const
+{
+    const auto isBrokerOf = [](const NodeDescription& broker, const NodeDescription& client) {
+        const auto& role = client.set->role;
+        return broker.set->role == "broker" &&
+               (client.broker || role == "guest" ||
+                (role == "broker" && (&client != &broker || broker.count > 1)));
+    };
+    const auto isOfLedger = [this](const NodeDescription& nodes) {
+        return !nodes.ledger.organizations.empty() ||
+               (!nodes.broker && nodes.set->role != "broker" && Get(nodes).partners.empty());
+    };
+    return isBrokerOf(one, other) || isBrokerOf(other, one) ||
+           Get(one).partners.count(other.set->role) > 0 || (isOfLedger(one) && isOfLedger(other));
 }
 
 KeyNeed::KeyNeed(ScenarioTest test, DisuseReason why)
@@ -253,7 +254,7 @@ PacketPartner()
         [](const ValueContext& value, const NodeDescription& nodes) {
             const auto isPartner = [&](const NodeDescription& other) {
                 return other.link.hasPackets && (&other != &nodes || nodes.count > 1) &&
-                       MayConnect(value.use, nodes, other);
+                       value.use.MayConnect(nodes, other);
             };
             const auto& groups = value.network.GetGroups();
             return !nodes.link.hasPackets || std::any_of(groups.begin(), groups.end(), isPartner);

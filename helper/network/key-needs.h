@@ -66,6 +66,9 @@ struct ScenarioUse
 
     /// @return the use of some nodes; the default if no section has described their role.
     const RoleUse& Get(const NodeDescription& nodes) const;
+
+    /// @return false if it is certain that two groups of nodes have no connection with each other.
+    bool MayConnect(const NodeDescription& one, const NodeDescription& other) const;
 };
 
 /// A value in a scenario, for a KeyNeed to decide on. Internal.

@@ -6,6 +6,7 @@
 
 #include "link-nats.h"
 
+#include "ns3/access-links.h"
 #include "ns3/event-log.h"
 #include "ns3/names.h"
 #include "ns3/node-list.h"
@@ -21,7 +22,8 @@ namespace iotledger
 {
 
 LinkNats::LinkNats(const ScenarioFields& scenario)
-    : m_general(Read(scenario, "network.link."))
+    : m_isFiltering(scenario.GetFlag("network.natFiltering")),
+      m_general(Read(scenario, "network.link."))
 {
     for (const auto& entry : scenario.GetEntries("network.links"))
     {
@@ -43,9 +45,9 @@ LinkNats::FindKey() const
 }
 
 std::optional<NatDescription>
-LinkNats::Find(const std::string& name, bool hasTrunk) const
+LinkNats::Find(const std::string& name, GeneralLink general) const
 {
-    Settings nat = hasTrunk ? Settings() : m_general;
+    Settings nat = general == GeneralLink::ACCESS ? m_general : Settings();
     for (const auto number : m_index.Find(name))
     {
         const Settings& entry = m_entries[number];
@@ -60,9 +62,12 @@ LinkNats::Find(const std::string& name, bool hasTrunk) const
 }
 
 void
-LinkNats::Install(uint32_t node, const std::string& name, bool hasTrunk, EventLog& events) const
+LinkNats::Install(uint32_t node,
+                  const std::string& name,
+                  GeneralLink general,
+                  EventLog& events) const
 {
-    if (const auto nat = Find(name, hasTrunk))
+    if (const auto nat = Find(name, general))
     {
         const auto expired = [&events, name, idle = nat->timeout](uint32_t other) {
             const auto peer = Names::FindName(NodeList::GetNode(other));
@@ -72,6 +77,7 @@ LinkNats::Install(uint32_t node, const std::string& name, bool hasTrunk, EventLo
                             : nat->action == "reject" ? CarrierNat::Action::REJECT
                                                       : CarrierNat::Action::RESET;
         CarrierNat::Install(node, nat->timeout, action, expired);
+        CarrierNat::Find(node)->SetDatagramFiltering(m_isFiltering);
     }
 }
 

@@ -22,6 +22,7 @@ namespace iotledger
 
 class EventLog;
 class ScenarioFields;
+enum class GeneralLink;
 
 /// The NAT between a node and the network. @ingroup iot-ledger
 struct NatDescription
@@ -43,11 +44,14 @@ class LinkNats
     /// @return `network.link.natTimeout` or `network.links` if that key has a NAT; else empty.
     std::string FindKey() const;
 
-    /// @return the NAT of a node, if it has one. @param hasTrunk `network.link` is not for it
-    std::optional<NatDescription> Find(const std::string& name, bool hasTrunk) const;
+    /// @return the NAT of a node, if it has one.
+    std::optional<NatDescription> Find(const std::string& name, GeneralLink general) const;
 
     /// Gives a node that NAT. @param node its id @param events outlives the run
-    void Install(uint32_t node, const std::string& name, bool hasTrunk, EventLog& events) const;
+    void Install(uint32_t node,
+                 const std::string& name,
+                 GeneralLink general,
+                 EventLog& events) const;
 
   private:
     /// What one place in a scenario says of a NAT.
@@ -63,6 +67,7 @@ class LinkNats
     /// @param prefix of the link's keys in @p fields
     static Settings Read(const ScenarioFields& fields, const std::string& prefix);
 
+    bool m_isFiltering; //!< `network.natFiltering`
     Settings m_general;
     std::vector<Settings> m_entries;
     NodeIndex m_index; //!< of the entries' nodes

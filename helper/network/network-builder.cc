@@ -84,6 +84,22 @@ class Outage : public ErrorModel
     Ptr<ErrorModel> m_replaced;
 };
 
+void
+SetPortUp(PointToPointNetDevice& port, bool isUp)
+{
+    PointerValue model;
+    port.GetAttribute("ReceiveErrorModel", model);
+    const auto outage = DynamicCast<Outage>(model.GetObject());
+    if (isUp && outage)
+    {
+        port.SetReceiveErrorModel(outage->GetReplaced());
+    }
+    else if (!isUp && !outage)
+    {
+        port.SetReceiveErrorModel(CreateObject<Outage>(model.Get<ErrorModel>()));
+    }
+}
+
 /// ns-3's device, which parses its broadcast address from a text for every packet; this one does
 /// not. It also totals the waits of its packets.
 class LinkDevice : public PointToPointNetDevice
@@ -249,6 +265,30 @@ PacketNetworkBuilder::Attach(Ptr<Node> endNode, uint32_t at, const LinkSpec& lin
     }
 }
 
+void
+PacketNetworkBuilder::AddLoopback(const NodeContainer& endNodes, const LinkSpec& link)
+{
+    const auto machine = m_switches.Get(AddSwitch());
+    const auto forwarder = machine->GetObject<IpSwitch>();
+    forwarder->SetLoopback();
+    const auto addresses = std::make_shared<std::set<Ipv4Address>>();
+    for (auto node = endNodes.Begin(); node != endNodes.End(); ++node)
+    {
+        const auto channel = CreateObject<LoopbackChannel>();
+        channel->SetAttribute("Delay", TimeValue(link.delay));
+        const auto device = MakePort(*node, HOST_QUEUE, link);
+        const auto port = MakePort(machine, HOST_QUEUE, link);
+        device->Attach(channel);
+        port->Attach(channel);
+        SetAddress(*node, device);
+        const Ipv4Address address = FlowNetwork::GetAddress((*node)->GetId());
+        forwarder->AddAddress(address, port);
+        addresses->insert(address);
+        DynamicCast<SingleLinkRouting>((*node)->GetObject<Ipv4>()->GetRoutingProtocol())
+            ->SetLoopback(device, addresses);
+    }
+}
+
 int64_t
 PacketNetworkBuilder::AssignStreams(int64_t stream)
 {
@@ -265,22 +305,12 @@ PacketNetworkBuilder::AssignStreams(int64_t stream)
 void
 PacketNetworkBuilder::SetLinkUp(Ptr<Node> endNode, bool isUp)
 {
-    const auto ipv4 = endNode->GetObject<Ipv4>();
-    const auto interface = ipv4->GetInterfaceForAddress(FlowNetwork::GetAddress(endNode->GetId()));
-    const auto channel = ipv4->GetNetDevice(interface)->GetChannel();
-    for (std::size_t end = 0; end < channel->GetNDevices(); ++end)
+    for (uint32_t i = 0; i < endNode->GetNDevices(); ++i)
     {
-        const auto port = DynamicCast<PointToPointNetDevice>(channel->GetDevice(end));
-        PointerValue model;
-        port->GetAttribute("ReceiveErrorModel", model);
-        const auto outage = DynamicCast<Outage>(model.GetObject());
-        if (isUp && outage)
+        const auto channel = DynamicCast<PointToPointChannel>(endNode->GetDevice(i)->GetChannel());
+        for (std::size_t end = 0; channel && end < channel->GetNDevices(); ++end)
         {
-            port->SetReceiveErrorModel(outage->GetReplaced());
-        }
-        else if (!isUp && !outage)
-        {
-            port->SetReceiveErrorModel(CreateObject<Outage>(model.Get<ErrorModel>()));
+            SetPortUp(*DynamicCast<PointToPointNetDevice>(channel->GetDevice(end)), isUp);
         }
     }
 }
@@ -432,6 +462,16 @@ FlowNetworkBuilder::Attach(Ptr<Node> endNode, uint32_t at, const LinkSpec& link,
         MakeDevice(link.rate, m_mtu, HOST_QUEUE)->Attach(channel); // stands for the switch's port
         endNode->AddDevice(device);
         SetAddress(endNode, device);
+    }
+}
+
+void
+FlowNetworkBuilder::AddLoopback(const NodeContainer& endNodes, const LinkSpec& link)
+{
+    const uint32_t machine = AddSwitch();
+    for (auto node = endNodes.Begin(); node != endNodes.End(); ++node)
+    {
+        m_flows->AttachLoopback((*node)->GetId(), machine, link);
     }
 }
 

@@ -11,6 +11,8 @@
 #include "ns3/internet-stack-helper.h"
 #include "ns3/net-device-container.h"
 #include "ns3/node-container.h"
+#include "ns3/point-to-point-channel.h"
+#include "ns3/point-to-point-net-device.h"
 
 #include <cstdint>
 #include <functional>
@@ -19,10 +21,13 @@
 namespace ns3
 {
 
-class PointToPointNetDevice;
-
 namespace iotledger
 {
+
+/// The link of a node to its machine's loopback interface, at packet level. @ingroup iot-ledger
+class LoopbackChannel : public PointToPointChannel
+{
+};
 
 /**
  * @ingroup iot-ledger
@@ -51,6 +56,10 @@ class NetworkBuilder
 
     /// Links an end node to a switch, and gives it its address.
     virtual void Attach(Ptr<Node> endNode, uint32_t at, const LinkSpec& link, uint32_t queue) = 0;
+
+    /// Gives attached end nodes a second link each, in their order, over which they reach one
+    /// another.
+    virtual void AddLoopback(const NodeContainer& endNodes, const LinkSpec& link) = 0;
 
     /// Pins the random streams of packet loss. @return how many were taken.
     virtual int64_t AssignStreams(int64_t stream) = 0;
@@ -96,6 +105,7 @@ class PacketNetworkBuilder : public NetworkBuilder
     void Join(uint32_t a, uint32_t b, const LinkSpec& link, uint32_t queue) override;
     void JoinUplink(uint32_t access, uint32_t core, const LinkSpec& link, uint32_t queue) override;
     void Attach(Ptr<Node> endNode, uint32_t at, const LinkSpec& link, uint32_t queue) override;
+    void AddLoopback(const NodeContainer& endNodes, const LinkSpec& link) override;
     int64_t AssignStreams(int64_t stream) override;
 
     ResourceLoad GetLoad(std::size_t direction) override;
@@ -104,7 +114,7 @@ class PacketNetworkBuilder : public NetworkBuilder
                  const DegradationTimeline& timeline,
                  Ptr<UniformRandomVariable> random) override;
 
-    /// Has both ends of the link of @p endNode drop every packet that arrives, or no longer.
+    /// Has both ends of the links of @p endNode drop every packet that arrives, or no longer.
     void SetLinkUp(Ptr<Node> endNode, bool isUp);
 
   private:
@@ -163,6 +173,7 @@ class FlowNetworkBuilder : public NetworkBuilder
     void Join(uint32_t a, uint32_t b, const LinkSpec& link, uint32_t queue) override;
     void JoinUplink(uint32_t access, uint32_t core, const LinkSpec& link, uint32_t queue) override;
     void Attach(Ptr<Node> endNode, uint32_t at, const LinkSpec& link, uint32_t queue) override;
+    void AddLoopback(const NodeContainer& endNodes, const LinkSpec& link) override;
     int64_t AssignStreams(int64_t stream) override;
 
     ResourceLoad GetLoad(std::size_t direction) override;

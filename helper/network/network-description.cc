@@ -97,23 +97,24 @@ class NodeResolver
         {
             group.battery = &battery->second;
         }
+        group.generalLink = FindGeneralLink(m_point, set);
         group.link = traits.cell ? m_plan.GetCells()[*traits.cell].link
-                                 : DescribeLink(set, traits.links, name);
+                                 : DescribeLink(group.generalLink, traits.links, name);
         group.linkEntries = traits.links;
-        group.nat = m_nats.Find(name, set.hasTrunk);
+        group.nat = m_nats.Find(name, group.generalLink);
         group.broker = traits.broker;
         group.ledger = *traits.ledger;
         return group;
     }
 
   private:
-    LinkDescription DescribeLink(const NodeSet& set,
+    LinkDescription DescribeLink(GeneralLink general,
                                  const std::vector<std::size_t>& entries,
                                  const std::string& name) const
     {
-        const std::string keys = set.hasTrunk ? "network.trunk." : "network.link.";
+        const std::string keys = general == GeneralLink::TRUNK ? "network.trunk." : "network.link.";
         auto link = m_links.Describe(entries,
-                                     set.hasTrunk,
+                                     general,
                                      {m_point.GetRate(keys + "rate"),
                                       m_point.GetTime(keys + "delay"),
                                       m_point.GetNumber(keys + "loss")});
@@ -198,6 +199,7 @@ NetworkDescription::NetworkDescription(const ScenarioPoint& point, Extent extent
         Section::Get(section->name).Assign(point, m_plan);
     }
     GroupNodes(point);
+    m_packetNeeds = PacketNeeds(point, *this);
     if (extent == Extent::NODES)
     {
         return;
@@ -227,6 +229,12 @@ NetworkDescription::Get(const std::string& node) const
     const auto* group = Find(node);
     NS_ABORT_MSG_IF(!group, "the scenario has no node " << node);
     return *group;
+}
+
+const PacketNeeds&
+NetworkDescription::GetPacketNeeds() const
+{
+    return m_packetNeeds;
 }
 
 std::map<std::string, CsvTable>

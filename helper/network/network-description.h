@@ -11,6 +11,7 @@
 #include "ns3/host-placement.h"
 #include "ns3/link-nats.h"
 #include "ns3/node-plan.h"
+#include "ns3/packet-needs.h"
 #include "ns3/result-row.h"
 
 #include <cstdint>
@@ -45,6 +46,7 @@ struct NodeDescription
     std::string site; //!< empty: the topology has no sites
     const HostPlacement* host{nullptr};
     const BatterySpec* battery{nullptr}; //!< null: the host has none
+    GeneralLink generalLink{GeneralLink::ACCESS};
     LinkDescription link;
     std::vector<std::size_t> linkEntries; //!< places in `network.links` of those that apply to them
     std::optional<NatDescription> nat;
@@ -95,6 +97,8 @@ class NetworkDescription
 
     const NodeDescription& Get(const std::string& node) const; //!< of a node that the scenario has
 
+    const PacketNeeds& GetPacketNeeds() const;
+
     /// Adds a table, for Section::Describe. The section lists it in SectionDescription::tables.
     /// Further calls with the same type of rows add to the table.
     /// @param rows with a member `run`, which MakeTables sets. Their texts must outlive this
@@ -129,6 +133,7 @@ class NetworkDescription
     std::vector<NodeDescription> m_groups;
     std::vector<std::vector<uint32_t>> m_places; //!< in m_groups, by NodeSet and index of the node
     std::vector<Rows> m_rows;
+    PacketNeeds m_packetNeeds;
 };
 
 } // namespace iotledger

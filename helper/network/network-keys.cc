@@ -108,6 +108,25 @@ DescribeNetwork()
             "Level of detail of the network simulation. The value packet (packet level) simulates "
             "every packet. The value message (message level) simulates each application message as "
             "one transfer, which runs several times faster.").WithChoices({"packet", "message"}),
+        Own("network.autoPackets", Form::FLAG, "true",
+            "true: a TCP connection is simulated with packets, whatever its fidelity, if message "
+            "level would make it too fast. That is so if it loses over 1 % of its packets, or if an "
+            "end has a duty cycle, rates that differ tenfold, or a NAT that may drop it silently. "
+            "false: only the keys fidelity decide.").AsLimit(),
+        Own("network.loopback", Form::CHOICE, "auto",
+            "Whether the nodes of a shared machine (hosts.*.shared) talk to each other over its "
+            "loopback interface. auto: they do, unless the scenario describes their link in "
+            "network.links or, if the machine has all nodes, in network.link. always: they do even "
+            "then. never: their messages cross their links.")
+            .WithChoices({"auto", "always", "never"}).AsLimit(),
+        Own("network.serverRadios", Form::FLAG, "false",
+            "true: a radio in network.link also goes to peers, orderers, certificate authorities, "
+            "queue brokers and the object store. false: these servers then have the default wired "
+            "link, as with profile: none in network.links.").AsLimit(),
+        Own("network.natFiltering", Form::FLAG, "true",
+            "true: a NAT drops the UDP datagrams to a node that has sent none for natTimeout, and a "
+            "scheme may not open a TCP connection to the node. false: both pass, as with a "
+            "forwarded port.").AsLimit(),
         Own("network.transport", Form::CHOICE, "tcp",
             "Transport protocol of the connections: plain TCP, or TLS over TCP.")
             .WithChoices({"tcp", "tls"}).Needs(ChosenTransport()),
@@ -151,8 +170,9 @@ DescribeNetwork()
             "Link profile, which is a preset of link settings: wifi, wifi-power-save, 802.15.4, "
             "lte-m, nb-iot, lorawan-backhaul, a profile file, or none (a wired link). Other keys "
             "of network.link override the profile's values. The settings in network.link apply to "
-            "all nodes, including peers and orderers, except stations of Wi-Fi cells and nodes on "
-            "a backbone link (see network.trunk.rate). Short form: `link: nb-iot`.")
+            "all nodes except stations of Wi-Fi cells and nodes on a backbone link (see "
+            "network.trunk.rate), but a radio does not go to peers, orderers and the ledger's other "
+            "servers. Short form: `link: nb-iot`.")
             .AsProfile(LINK_PROFILES).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
             "Downlink data rate, from the switch to the node. Default: network.link.rate. A link "
@@ -193,15 +213,16 @@ DescribeNetwork()
             .RelievedBy(Relief::HALVING),
         Own("network.link.natTimeout", Form::TIME, "",
             "Idle timeout of a NAT between the node and the network, as mobile carriers have. The "
-            "NAT drops a TCP connection that has carried no packet for this long. Default, or 0: "
-            "there is no NAT.").AsCost("idle timeout of the NAT").RelievedBy(Relief::DOUBLING)
-            .Needs(TcpConnection()).AsTimer(),
+            "NAT drops a TCP connection that has carried no packet for this long, and the UDP "
+            "datagrams to a node that has sent none for this long. Default, or 0: there is no NAT.")
+            .AsCost("idle timeout of the NAT").RelievedBy(Relief::DOUBLING).AsTimer(),
         Own("network.link.natAction", Form::CHOICE, "",
-            "What the NAT does with a connection that has been idle for natTimeout. drop (the "
+            "What the NAT does with a TCP connection that is idle for natTimeout. drop (the "
             "default): the NAT silently discards the connection's further packets. reject: like "
             "drop, but the NAT answers the node's next packet with a TCP reset. reset: like "
             "reject, but the NAT also sends a reset to both ends as soon as the timeout expires.")
-            .WithChoices({"drop", "reject", "reset"}).Needs(Nat()).AsTimer(),
+            .WithChoices({"drop", "reject", "reset"}).Needs(Nat()).Needs(TcpConnection())
+            .AsTimer(),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue")
             .RelievedBy(Relief::DOUBLING).AsLimit().TriedFor({"sending-drops", "receiving-drops"}),
         Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate")
@@ -280,16 +301,16 @@ DescribeNetwork()
         Own("network.links[].natTimeout", Form::TIME, "",
             "Idle timeout of a NAT between each of the selected nodes and the network, as in "
             "network.link.natTimeout. 0: there is no NAT.").AsCost("idle timeout of the NAT")
-            .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).AsTimer(),
+            .RelievedBy(Relief::DOUBLING).AsTimer(),
         Own("network.links[].natAction", Form::CHOICE, "",
             "What the NAT of the selected nodes does with a connection that has been idle for "
             "natTimeout, as in network.link.natAction.").WithChoices({"drop", "reject", "reset"})
-            .Needs(Nat()).AsTimer(),
+            .Needs(Nat()).Needs(TcpConnection()).AsTimer(),
         Own("network.links[].fidelity", Form::CHOICE, "",
             "Overrides network.fidelity, the simulation's level of detail, for the selected nodes. "
             "A connection is simulated packet by packet if both of its ends have the value packet, "
             "or if one is a station of a Wi-Fi cell. On other connections, each message is one "
-            "transfer.")
+            "transfer, but see network.autoPackets.")
             .WithChoices({"packet", "message"}).Needs(PacketPartner()),
         Own("crypto.profile", Form::TEXT, "",
             "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
@@ -340,8 +361,8 @@ DescribeNetwork()
             .RelievedBy(Relief::DOUBLING).Needs(computation),
         Own("hosts.*.shared", Form::FLAG, "false",
             "true: all nodes that this entry selects run on one machine. false: each node has its "
-            "own machine. Nodes on one machine share its cores and disk, but keep their own links, "
-            "which messages between them cross.").AsLimit(),
+            "own machine. Nodes on one machine share its cores and disk, and talk to each other "
+            "over its loopback interface: see network.loopback.").AsLimit(),
         Own("hosts.*.scheduling", Form::CHOICE, "",
             "CPU scheduling policy. fifo: tasks run in order of arrival. fair: processes of equal "
             "priority get equal shares of the cores. In a scenario with a ledger, the default is "
@@ -461,9 +482,10 @@ DescribeNetwork()
             "of the node continues."},
         {"degrade", "The node's link, or its site's links, became slower or lossier."},
         {"degrade-ended", "A degradation of the node's link, or of its site's links, ended."},
-        {"nat-timeout", "The node's NAT dropped an idle TCP connection.",
-            {{"peer", "The other end of the connection."},
-             {"seconds", "How long the connection had been idle."}}},
+        {"nat-timeout", "The node's NAT dropped an idle TCP connection, or the first UDP datagram "
+            "to the node since its mapping expired.",
+            {{"peer", "The other end of the connection, or the datagram's sender."},
+             {"seconds", "The NAT's timeout."}}},
         {"freeze", "The node's programs were suspended, as with SIGSTOP."},
         {"freeze-ended",
             "The node's suspended programs resumed, or crashed while they were suspended."},
@@ -552,7 +574,9 @@ NodeGroupRow::Describe()
             "whose losses result from the simulation of its cell."),
         Column("jitter_s", &Row::jitter, "s", "Standard deviation of the link's delay."),
         Column("duty", &Row::duty, "", "Fraction of time in which each node may transmit."),
-        Column("fidelity", &Row::fidelity, "", "Level of detail of the link: packet or message."),
+        Column("fidelity", &Row::fidelity, "",
+            "Level of detail of the link: packet or message. It is also packet if some connection "
+            "of the nodes may need packets by network.autoPackets."),
         Column("radio_energy", &Row::hasRadioEnergy, "",
             "1 if the link's profile or Wi-Fi cell has energy figures, and 0 otherwise."),
         Column("nat_timeout_s", &Row::natTimeout, "s",

@@ -11,8 +11,8 @@
 #include "ns3/energy-figures.h"
 #include "ns3/host-buffers.h"
 #include "ns3/link-profile.h"
+#include "ns3/loopback.h"
 #include "ns3/post-quantum-checks.h"
-#include "ns3/profile-warnings.h"
 #include "ns3/scenario-notation.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
@@ -293,9 +293,9 @@ class NetworkSection : public Section
 
     void Check(ScenarioPoint& point) const override
     {
+        point.Attempt({}, [&] { SetLoopbackDefaults(point); });
         CheckMachines(point);
         point.Attempt({}, [&] { CheckLinks(point); });
-        point.Attempt({}, [&] { WarnOfServersWithRadio(point); });
         if (point.GetText("network.topology.type") == "sites")
         {
             CheckTopology(point);

@@ -136,6 +136,16 @@ NetworkTopology::Build(const NodeContainer& servers, const NodeContainer& device
 }
 
 void
+NetworkTopology::AddLoopback(const NodeContainer& endNodes, const LinkSpec& link)
+{
+    m_builder->AddLoopback(endNodes, link);
+    for (auto node = endNodes.Begin(); node != endNodes.End(); ++node)
+    {
+        m_loopbacks.emplace((*node)->GetId(), m_links.size() + m_loopbacks.size());
+    }
+}
+
+void
 NetworkTopology::SetLinkUp(Ptr<Node> endNode, bool isUp)
 {
     SetMember(m_down, endNode->GetId(), !isUp);
@@ -219,6 +229,10 @@ NetworkTopology::Degrade(std::size_t link,
         SetMember(m_losing, from, degradation.loss >= 1);
     }
     m_builder->Degrade(link, timeline, random);
+    if (!isTrunk && m_loopbacks.contains(from))
+    {
+        m_builder->Degrade(m_loopbacks.at(from), timeline, random);
+    }
 }
 
 int64_t

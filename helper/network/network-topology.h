@@ -16,6 +16,7 @@
 #include "ns3/object.h"
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <set>
 #include <utility>
@@ -67,6 +68,11 @@ class NetworkTopology : public Object
 
     /// Connects @p servers and @p devices, which have no Internet stack yet.
     void Build(const NodeContainer& servers, const NodeContainer& devices);
+
+    /// Has @p endNodes, which run on one machine, reach one another over a second link each. What
+    /// happens to a node's link, by SetLinkUp or Degrade, also happens to this one, but GetLinks
+    /// does not list it. Call it after Build.
+    void AddLoopback(const NodeContainer& endNodes, const LinkSpec& link);
 
     /// Takes the link of @p endNode down or up again. While it is down it carries nothing in either
     /// direction, and no node is told: TCP retransmits and gives up, and keep-alives expire. Call
@@ -144,6 +150,7 @@ class NetworkTopology : public Object
     uint16_t m_mtu;        //!< [B]
     LinkAdjuster m_adjust;
     std::vector<Link> m_links;
+    std::map<uint32_t, std::size_t> m_loopbacks; //!< by node, the builder's number of that link
     std::vector<Switch> m_homes;                     //!< of the end nodes, by id
     std::set<uint32_t> m_down;                       //!< end nodes whose link is down
     std::set<uint32_t> m_losing;                     //!< those whose link loses every packet

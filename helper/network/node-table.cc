@@ -96,7 +96,6 @@ SetLinkCells(NodeGroupRow& row, const NodeDescription& group)
     row.addedDelay =
         link.cell.empty() ? AddLinkDelay(link.delay, group.set->addedDelay) - link.delay : Time();
     row.loss = link.loss;
-    row.fidelity = link.hasPackets ? "packet" : "message";
     row.hasRadioEnergy = link.energy.has_value();
     if (group.nat)
     {
@@ -198,6 +197,9 @@ AddNodeTable(const ScenarioPoint& point, NetworkDescription& network)
         SetServerCells(row, group);
         SetHostCells(row, group);
         SetLinkCells(row, group);
+        row.fidelity = group.link.hasPackets || network.GetPacketNeeds().Includes(group)
+                           ? "packet"
+                           : "message";
         SetRadioCells(row, group.link.radio ? *group.link.radio : *wire);
         SetRhythmCells(row, set.rhythm);
         if (const auto key = std::string(set.rhythm.section) + ".duration";

@@ -8,6 +8,7 @@
 
 #include "ns3/access-links.h"
 #include "ns3/link-nats.h"
+#include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
@@ -100,6 +101,15 @@ CheckSeparable(const ScenarioPoint& scenario)
                   "the fidelity message",
                   "partitions communicate at message level",
                   "packet");
+    }
+    if (PacketNeeds::ArePossible(scenario) &&
+        !NetworkDescription(scenario, NetworkDescription::Extent::NODES).GetPacketNeeds().IsEmpty())
+    {
+        RefuseKey(scenario,
+                  "network.autoPackets",
+                  "false",
+                  "partitions communicate at message level, whose latencies are too low on a "
+                  "lossy, duty-cycled or very asymmetric link");
     }
     if (scenario.GetFlag("results.handshakes"))
     {
@@ -211,7 +221,7 @@ Partitioning::DivideBetweenBrokers(const ScenarioPoint& scenario)
     {
         m_names.push_back(NameBroker(number));
         const auto link = links.Describe(links.FindEntries(m_names.back()),
-                                         scenario.Get<NodePlan>().Find(m_names.back())->hasTrunk,
+                                         GeneralLink::TRUNK,
                                          {DataRate(1), scenario.GetTime("network.trunk.delay"), 0});
         if (link.radio)
         {

@@ -94,17 +94,6 @@ GetProcessor(const std::string& machine)
     return machine.substr(0, machine.find(','));
 }
 
-/// @return whether `network.link` is a radio. Jitter alone is not: wide-area links have it too.
-bool
-IsGeneralLinkRadio(const ScenarioPoint& point)
-{
-    const auto profile = point.FindText("network.link.profile");
-    return (!profile.empty() && profile != "none") ||
-           (point.Find("network.link.duty") && point.GetNumber("network.link.duty") < 1) ||
-           (point.Find("network.link.sleepAfter") &&
-            !point.GetTime("network.link.sleepAfter").IsZero());
-}
-
 } // namespace
 
 void
@@ -187,70 +176,6 @@ WarnOfUnknownSleepPower(ScenarioPoint& point, const std::string& node)
                       "power while it sleeps",
                       "set power.sleep");
         }
-    }
-}
-
-void
-WarnOfServersWithRadio(ScenarioPoint& point)
-{
-    if (!IsGeneralLinkRadio(point))
-    {
-        return;
-    }
-    std::vector<std::string> roles;
-    for (const auto& set : point.Get<NodePlan>().GetSets())
-    {
-        if (set.tier != NodeTier::CLIENT && !set.hasTrunk)
-        {
-            roles.push_back(set.role);
-        }
-    }
-    const auto servers = SelectRoles(point, roles);
-    NodeIndex chosen;
-    for (const auto& link : point.GetEntries("network.links"))
-    {
-        if (link.Find("profile"))
-        {
-            chosen.Add(link.GetNodes("nodes"));
-        }
-    }
-    std::string names;
-    std::string globs;
-    for (const auto& glob : servers.GetGlobs())
-    {
-        const NodeSelection role({glob});
-        std::vector<std::string> found;
-        bool isWhole = true; // no node of the role has a link of its own
-        for (const auto& node : point.GetNodeNames())
-        {
-            if (role.Matches(node) && chosen.Find(node).empty())
-            {
-                found.push_back(node);
-            }
-            else if (role.Matches(node))
-            {
-                isWhole = false;
-            }
-        }
-        if (found.empty())
-        {
-            continue;
-        }
-        names += (names.empty() ? "" : ", ") + found.front();
-        names += found.size() > 1 ? Format(" and {} more", found.size() - 1) : "";
-        for (const auto& own : isWhole ? std::vector{glob} : found)
-        {
-            globs += (globs.empty() ? "\"" : ", \"") + own + "\"";
-        }
-    }
-    if (!names.empty())
-    {
-        point.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
-                   point.FindWritten("network.link.profile") ? "network.link.profile"
-                                                             : "network.link",
-                   "servers get this radio too (" + names + ")",
-                   "to give them a wired link, add { nodes: [" + globs +
-                       "], profile: none } to network.links");
     }
 }
 

@@ -51,10 +51,6 @@ void WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>
 /// @ingroup iot-ledger
 void WarnOfUnknownSleepPower(ScenarioPoint& point, const std::string& node);
 
-/// Warns of servers that get the radio of `network.link`, because no entry of `network.links`
-/// names a profile for them. @ingroup iot-ledger
-void WarnOfServersWithRadio(ScenarioPoint& point);
-
 } // namespace iotledger
 } // namespace ns3
 

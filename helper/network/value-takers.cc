@@ -74,6 +74,10 @@ FindLinkEntry(const ScenarioValue& network, const NodeDescription& nodes, const 
             return "";
         }
     }
+    if (nodes.generalLink == GeneralLink::WIRE && !isOfPort)
+    {
+        return "";
+    }
     const std::string general = nodes.set->hasTrunk ? "trunk" : "link";
     return network.Find(general)->Find(field) ? "network." + general : "";
 }

@@ -192,26 +192,24 @@ DeclarePlatformNodes(ScenarioPoint& point, uint64_t organizations)
 void
 DescribePlatformLoad(const ScenarioPoint& point, OfferedLoad& load)
 {
-    std::size_t place = 0;
-    for (const auto& group : point.GetEntries("platform.providers"))
+    const std::size_t providers = point.GetEntries("platform.providers").size();
+    for (std::size_t place = 0; place < providers; ++place)
     {
-        auto& own = load.nodes[NameListEntry("platform.providers", place++)];
-        own.largestMessage = quantity::ParseSize(group.FindText("payload")).value_or(0);
-        own.isAddressed = true;
+        load.nodes[NameListEntry("platform.providers", place)].isAddressed = true;
     }
-    place = 0;
+    std::size_t place = 0;
     for (const auto& group : point.GetEntries("platform.applications"))
     {
         auto& own = load.nodes[NameListEntry("platform.applications", place++)];
-        own.largestMessage = quantity::ParseSize(group.FindText("payload")).value_or(0);
+        const auto payload = quantity::ParseSize(group.FindText("payload")).value_or(0);
         const bool callsLedger =
             !group.GetFlag("useGateway") || point.GetCount("platform.gateways.count") == 0;
         const auto rhythm = WorkRhythm::OfArrivals("platform", group);
         if (std::ranges::contains(std::array{"periodic", "poisson"}, rhythm.arrivals))
         {
-            own.byteRate = (static_cast<double>(own.largestMessage) +
-                            (callsLedger ? NodeLoad::LEDGER_CALL_BYTES : 0)) /
-                           rhythm.interval.GetSeconds();
+            own.byteRate =
+                (static_cast<double>(payload) + (callsLedger ? NodeLoad::LEDGER_CALL_BYTES : 0)) /
+                rhythm.interval.GetSeconds();
         }
     }
 }

@@ -245,7 +245,7 @@ NetworkWaits::ResolveKey(std::string key, const std::string& node) const
     if (group && (key == WaitRecorder::UP_RATE || key == WaitRecorder::DOWN_RATE))
     {
         const bool isDown = key == WaitRecorder::DOWN_RATE;
-        return m_network.links->GetRateKey(node, group->set->hasTrunk, isDown);
+        return m_network.links->GetRateKey(node, group->generalLink, isDown);
     }
     if (key == WaitRecorder::SPEED || key == WaitRecorder::DISK)
     {
@@ -258,7 +258,7 @@ std::string
 NetworkWaits::GetLinkKey(const NodeDescription& group, const std::string& field) const
 {
     return group.link.cell.empty()
-               ? m_network.links->GetKey(group.linkEntries, group.set->hasTrunk, field)
+               ? m_network.links->GetKey(group.linkEntries, group.generalLink, field)
                : "wifi." + group.link.cell + "." + field;
 }
 

@@ -12,7 +12,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/shared-network.h"
 #include "ns3/simulator.h"
-#include "ns3/socket-waits.h"
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
@@ -107,18 +106,6 @@ std::vector<Diagnostic>
 OmissionRecorder::Finish()
 {
     LinkOmissions rules(m_network.scenario, *m_network.description, m_omissions);
-    if (const auto& largest = m_network.sockets->GetLargeMessages(); !largest.empty())
-    {
-        for (const auto& node : m_network.nodes)
-        {
-            const auto bytes = largest.find(node.node->GetId());
-            if (const auto* nodes = m_network.description->Find(node.name);
-                nodes && bytes != largest.end())
-            {
-                rules.CheckLargeMessage(*nodes, bytes->second);
-            }
-        }
-    }
     for (auto& [place, use] : m_channels)
     {
         if (use.second.IsCrowded())

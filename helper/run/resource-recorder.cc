@@ -6,6 +6,7 @@
 
 #include "resource-recorder.h"
 
+#include "ns3/network-builder.h"
 #include "ns3/energy-meter.h"
 #include "ns3/host-helper.h"
 #include "ns3/ipv4.h"
@@ -110,8 +111,12 @@ ResourceRecorder::Watch(const Source& source)
          source.node && !m_flows && !source.countsIp && i < source.node->GetNDevices();
          ++i)
     {
-        // A device without these trace sources (the loopback) is no link.
+        // Loopback interfaces are no links. That of ns-3 lacks these trace sources.
         auto device = source.node->GetDevice(i);
+        if (DynamicCast<LoopbackChannel>(device->GetChannel()))
+        {
+            continue;
+        }
         device->TraceConnectWithoutContext("PhyRxEnd", count(&m_nodes.back().received));
         device->TraceConnectWithoutContext("PhyTxEnd", count(&m_nodes.back().sent));
     }

@@ -8,6 +8,7 @@
 
 #include "ns3/access-links.h"
 #include "ns3/battery-recorder.h"
+#include "ns3/cell-station.h"
 #include "ns3/draw-recorder.h"
 #include "ns3/energy-meter.h"
 #include "ns3/fault-groups.h"
@@ -15,6 +16,7 @@
 #include "ns3/freezable-transport.h"
 #include "ns3/freezer.h"
 #include "ns3/link-degradations.h"
+#include "ns3/loopback.h"
 #include "ns3/mixed-transport.h"
 #include "ns3/names.h"
 #include "ns3/network-cuts.h"
@@ -34,8 +36,10 @@
 #include "ns3/timeout-waits.h"
 #include "ns3/tree-topology.h"
 #include "ns3/uinteger.h"
+#include "ns3/value-takers.h"
 
 #include <algorithm>
+#include <functional>
 #include <stdexcept>
 
 namespace ns3
@@ -77,7 +81,7 @@ MakeLinkAdjuster(const SharedNetwork& network)
         const auto* own = byId[node->GetId()];
         if (!network.links->IsPlain())
         {
-            network.links->Adjust(node->GetId(), Names::FindName(node), own && own->hasTrunk, link);
+            network.links->Adjust(node->GetId(), Names::FindName(node), own ? own->generalLink : GeneralLink::ACCESS, link);
         }
         if (own)
         {
@@ -124,49 +128,103 @@ HasCells(const ScenarioPoint& scenario)
     return !SelectStations(scenario).GetGlobs().empty();
 }
 
-/// @return which nodes have packets, where others have none.
-NetworkTopology::NodeFilter
-MakePacketFilter(const ScenarioPoint& scenario)
+/// @return whether the scenario gives a node the fidelity packet.
+bool
+AsksForPackets(const SharedNetwork& network, const std::string& node)
 {
-    if (!HasFidelity(scenario, "packet"))
+    const auto* group = network.description->Find(node);
+    return group ? group->link.hasPackets
+                 : HasPackets(network.scenario.Get<NetworkSettings>().links,
+                              network.scenario.GetText("network.fidelity"),
+                              node);
+}
+
+bool
+HasAnyPackets(const SharedNetwork& network)
+{
+    return HasFidelity(network.scenario, "packet") ||
+           !network.description->GetPacketNeeds().IsEmpty();
+}
+
+/// @return which nodes get an Internet stack, if others have messages only.
+NetworkTopology::NodeFilter
+MakeStackFilter(const SharedNetwork& network)
+{
+    if (!HasAnyPackets(network))
     {
         return nullptr;
     }
-    return [&scenario, index = NodeIndex(scenario.Get<NetworkSettings>().links)](Ptr<Node> node) {
-        const auto& fidelity = scenario.GetText("network.fidelity");
-        return HasPackets(scenario.Get<NetworkSettings>().links,
-                          index,
-                          fidelity,
-                          Names::FindName(node));
+    return [&network, hasCells = HasCells(network.scenario)](const Ptr<Node>& node) {
+        const auto name = Names::FindName(node);
+        return hasCells || // any node may talk to a station
+               AsksForPackets(network, name) || network.description->GetPacketNeeds().Includes(name);
     };
 }
 
-/// @param flows null: packets travel
-Ptr<Transport>
-MakeTransport(const ScenarioPoint& scenario,
-              Ptr<FlowNetwork> flows,
-              std::shared_ptr<SocketWaits> waits)
+/// @return whether a connection between two nodes with an Internet stack uses it.
+bool
+UsesPackets(const SharedNetwork& network, const Ptr<Node>& node, const Ptr<Node>& peer)
 {
+    if (node->GetObject<CellStation>() || peer->GetObject<CellStation>())
+    {
+        return true;
+    }
+    if (node != peer && network.flows->IsLocal(node->GetId(), peer->GetId()))
+    {
+        return false; // their devices would send at the rates of their links
+    }
+    const auto one = Names::FindName(node);
+    const auto other = Names::FindName(peer);
+    const auto links = network.flows->FindRoute(node->GetId(), peer->GetId()).links;
+    const uint32_t trunks = (links[2] != 0 ? 1 : 0) + (links[3] != 0 ? 1 : 0);
+    return (AsksForPackets(network, one) && AsksForPackets(network, other)) ||
+           (node != peer && network.description->GetPacketNeeds().Includes(one, other, trunks));
+}
+
+/// Refuses a fault that a plug-in adds, if the connections that are open would need packets for it.
+void
+CheckAddedLoss(const SharedNetwork& network, const NodeFault& fault)
+{
+    const auto& needs = network.description->GetPacketNeeds();
+    const auto hasTcp = [&] {
+        const ValueTakers takers(network.scenario, *network.description);
+        const auto* group = network.description->Find(fault.node);
+        return !group || takers.GetUse().Get(*group).connections != RoleUse::Connections::NONE;
+    };
+    if (fault.type == "degrade" && network.flows && network.scenario.GetFlag("network.autoPackets") &&
+        PacketNeeds::IsTooLossy(ReadDegradation(fault).loss) &&
+        !AsksForPackets(network, fault.node) && !needs.Includes(fault.node) && hasTcp())
+    {
+        throw ScenarioError(fault.location,
+                            "loss",
+                            "at most 1% at message level",
+                            fault.fields.at("loss"),
+                            "set network.fidelity: packet, or list the fault in faults");
+    }
+}
+
+Ptr<Transport>
+MakeTransport(const SharedNetwork& network)
+{
+    const auto& scenario = network.scenario;
+    const auto& flows = network.flows;
     auto tcp = CreateObject<TcpTransport>();
     tcp->OmitMssOption(); // all links have network.mtu
     scenario.Configure(*tcp, "network");
-    tcp->SetWaits(std::move(waits));
+    tcp->SetWaits(network.sockets);
     if (!flows)
     {
         return tcp;
     }
     auto transport = CreateObject<FlowTransport>();
     transport->SetNetwork(flows, *tcp, static_cast<uint32_t>(scenario.GetSize("network.mtu")));
-    if (!HasFidelity(scenario, "packet"))
+    if (!HasAnyPackets(network))
     {
         return transport;
     }
     auto mixed = CreateObject<MixedTransport>();
     mixed->SetTransports(tcp, transport);
-    if (HasCells(scenario))
-    {
-        mixed->SetStationPeers(MakePacketFilter(scenario));
-    }
+    mixed->SetPacketRule(std::bind_front(UsesPackets, std::cref(network)));
     return mixed;
 }
 
@@ -266,24 +324,23 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       run(number),
       traces(written),
       partition(own ? std::make_shared<Partition>(said, *own) : nullptr),
+      description(std::make_shared<NetworkDescription>(said)),
       hosts(said.Get<NetworkSettings>().hosts),
       links(std::make_shared<AccessLinks>(said, RADIO_STREAM - own.value_or(0))),
       topology(MakeTopology(said)),
       flows(HasFidelity(said, "message") ? CreateObject<FlowNetwork>() : nullptr),
       sockets(std::make_shared<SocketWaits>()),
-      transport(MakeTransport(said, flows, sockets)),
+      transport(MakeTransport(*this)),
       resources(CreateObject<ResourceRecorder>()),
       events(number),
       faults(said.GetNodeFaults(), nodes, events),
       waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr)),
-      description(std::make_shared<NetworkDescription>(said)),
       omissions(std::make_shared<OmissionRecorder>(*this)),
       draws(std::make_shared<DrawRecorder>()),
       m_targets(std::make_shared<FaultTargets>(said.GetNodeNames(), &said))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));
-    const auto all = [](const Ptr<Node>& /* node */) { return true; }; // may talk to a station
-    topology->SetFlowNetwork(flows, HasCells(scenario) ? all : MakePacketFilter(scenario));
+    topology->SetFlowNetwork(flows, MakeStackFilter(*this));
     if (flows && (traces.hasAnimation ||
                   (!traces.pcap.GetGlobs().empty() && !HasFidelity(scenario, "packet"))))
     {
@@ -322,7 +379,37 @@ SharedNetwork::AddNode(Ptr<Node> node, const std::string& name)
         nodes.push_back({node, name, NodeTier::CLIENT});
         return;
     }
-    nodes.push_back({node, name, group->set->tier, group->set->hasTrunk, group->set->addedDelay});
+    nodes.push_back({node, name, group->set->tier, group->generalLink, group->set->addedDelay});
+}
+
+void
+SharedNetwork::AddLoopbacks() const
+{
+    const auto& groups = description->GetGroups();
+    const bool isOneMachine =
+        std::ranges::all_of(groups, [&groups](const auto& group) { return group.host == groups[0].host; });
+    const auto usesLoopback = [&](const NodeDescription& group) {
+        return UsesLoopback(scenario, group, isOneMachine);
+    };
+    if (std::ranges::none_of(groups, usesLoopback))
+    {
+        return;
+    }
+    std::map<std::pair<std::string, std::string>, NodeContainer> machines; // by host and site
+    for (const auto& own : nodes)
+    {
+        if (const auto* group = description->Find(own.name); group && usesLoopback(*group))
+        {
+            machines[{group->host->name, group->site}].Add(own.node);
+        }
+    }
+    for (const auto& [place, members] : machines)
+    {
+        if (members.GetN() > 1)
+        {
+            topology->AddLoopback(members, GetLoopbackLink());
+        }
+    }
 }
 
 std::shared_ptr<BoardSleep>
@@ -352,6 +439,7 @@ SharedNetwork::AddFault(const std::string& type,
     for (const auto& placed :
          PlaceNodeFaults(ResolveFaultGroups({fault}, *m_targets), scenario.GetParts(), *m_targets))
     {
+        CheckAddedLoss(*this, placed);
         faults.Add(placed);
     }
 }

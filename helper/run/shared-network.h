@@ -44,6 +44,7 @@ class Partition;
 class ScenarioPoint;
 class SocketWaits;
 class TimeoutWaits;
+enum class GeneralLink;
 
 /// A node that a part adds to the network. @ingroup iot-ledger
 struct NetworkNode
@@ -51,7 +52,7 @@ struct NetworkNode
     Ptr<Node> node;
     std::string name;
     NodeTier tier;
-    bool hasTrunk{false}; //!< `network.trunk` describes its link, not `network.link`
+    GeneralLink generalLink{}; //!< by default, `network.link`
     Time addedDelay{};    //!< of its link, by a cost profile; may be negative
 };
 
@@ -80,6 +81,9 @@ struct SharedNetwork
     /// does not have becomes a client.
     void AddNode(Ptr<Node> node, const std::string& name);
 
+    /// Connects the nodes of each shared machine by its loopback interface. The topology is built.
+    void AddLoopbacks() const;
+
     /// Has a fault begin now. FaultSchedule::Open was called.
     /// @param type crash, restart, freeze, link-down or partition
     /// @param node a name, a glob or a site, as in `faults:`
@@ -106,6 +110,7 @@ struct SharedNetwork
     uint64_t run;
     RunTraces traces;
     std::shared_ptr<Partition> partition; //!< null: this process simulates all nodes
+    std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
     HostHelper hosts;
     std::shared_ptr<AccessLinks> links;
     Ptr<NetworkTopology> topology;
@@ -121,7 +126,6 @@ struct SharedNetwork
     FaultSchedule faults;
     std::shared_ptr<TimeoutWaits> waits;        //!< parts tell it when they only wait for a timeout
     std::shared_ptr<BatteryRecorder> batteries; //!< null: there are none, or no programs yet
-    std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
     std::shared_ptr<OmissionRecorder> omissions; //!< parts tell it what they leave out
     std::shared_ptr<DrawRecorder> draws;         //!< parts have it watch their senders
 

@@ -236,18 +236,19 @@ Simulation::Connect()
     NodeContainer endNodes;
     for (const auto& node : m_network.nodes)
     {
-        (node.hasTrunk ? servers : endNodes).Add(node.node);
+        (node.generalLink == GeneralLink::TRUNK ? servers : endNodes).Add(node.node);
         if (const auto host = hosts.FindFirst(node.name))
         {
             NodeTcpBuffers::Install(*node.node, buffers[*host]);
         }
     }
     m_network.topology->Build(servers, endNodes);
+    m_network.AddLoopbacks();
     if (const LinkNats nats(m_network.scenario); !nats.FindKey().empty())
     {
         for (const auto& own : m_network.nodes)
         {
-            nats.Install(own.node->GetId(), own.name, own.hasTrunk, m_network.events);
+            nats.Install(own.node->GetId(), own.name, own.generalLink, m_network.events);
         }
     }
     const auto& partition = m_network.partition;

@@ -23,17 +23,6 @@ OfferedLoad::Get(const std::string& key) const
     return found == nodes.end() ? NodeLoad() : found->second;
 }
 
-uint64_t
-OfferedLoad::GetLargestMessage() const
-{
-    uint64_t largest = 0;
-    for (const auto& [key, load] : nodes)
-    {
-        largest = std::max(largest, load.usesTcp ? load.largestMessage : 0);
-    }
-    return largest;
-}
-
 double
 OfferedLoad::GetArrivalRate(const NodeGroup& group, const Time& duration)
 {

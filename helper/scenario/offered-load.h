@@ -9,7 +9,6 @@
 
 #include "ns3/nstime.h"
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -28,13 +27,10 @@ struct NodeLoad
     /// cryptogen.
     static constexpr double LEDGER_CALL_BYTES = 800;
 
-    double byteRate{0};         //!< [B/s] at least, sent and received together
-    uint64_t largestMessage{0}; //!< [B]
+    double byteRate{0}; //!< [B/s] at least, sent and received together
 
     /// Whether messages reach the node that answer none of its own. Nothing: only a run tells.
     std::optional<bool> isAddressed{};
-
-    bool usesTcp{true};
 };
 
 /// The load of a scenario before it runs, which each Section adds to. Internal.
@@ -43,7 +39,6 @@ struct OfferedLoad
     std::map<std::string, NodeLoad> nodes; //!< by NodeSet::key
 
     NodeLoad Get(const std::string& key) const; //!< @return an unknown load if it has none
-    uint64_t GetLargestMessage() const;         //!< @return [B] of all nodes that use TCP
 
     /// @return the arrivals of all nodes of a group [1/s]; 0 if a plug-in decides them.
     static double GetArrivalRate(const NodeGroup& group, const Time& duration);

@@ -510,8 +510,6 @@ class TrafficSection : public Section
     void DescribeLoad(const ScenarioPoint& point, OfferedLoad& load) const override
     {
         const auto& traffic = point.Get<TrafficSettings>();
-        std::multimap<uint64_t, std::string, std::greater<>> topics; // of each group's first node
-        uint32_t first = 1;
         for (std::size_t place = 0; place < traffic.publishers.size(); ++place)
         {
             const auto& group = traffic.publishers[place];
@@ -519,25 +517,11 @@ class TrafficSection : public Section
             const double rate = OfferedLoad::GetArrivalRate(group, point.GetTime(DURATION));
             auto& own = load.nodes[NameListEntry(PUBLISHERS, place)];
             own.byteRate = rate * static_cast<double>(payload) / std::max(group.count, 1U);
-            own.largestMessage = payload;
             own.isAddressed = false;
-            if (group.count > 0)
-            {
-                topics.emplace(payload, group.GetTopic(group.GetNodeName(first)));
-            }
-            first += group.count;
         }
         for (std::size_t place = 0; place < traffic.subscribers.size(); ++place)
         {
-            const auto& filters = traffic.subscribers[place].topics;
-            const auto largest = std::find_if(topics.begin(), topics.end(), [&](const auto& topic) {
-                return std::any_of(filters.begin(), filters.end(), [&](const std::string& filter) {
-                    return MqttTopicMatches(filter, topic.second);
-                });
-            });
-            auto& own = load.nodes[NameListEntry(SUBSCRIBERS, place)];
-            own.largestMessage = largest == topics.end() ? 0 : largest->first;
-            own.isAddressed = true;
+            load.nodes[NameListEntry(SUBSCRIBERS, place)].isAddressed = true;
         }
     }
 

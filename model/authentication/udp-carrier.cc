@@ -10,12 +10,14 @@
 #include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/flow-channel.h"
+#include "ns3/flow-nat.h"
 #include "ns3/freezer.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/inet6-socket-address.h"
 #include "ns3/ipv4-header.h"
 #include "ns3/ipv6-extension-header.h"
 #include "ns3/ipv6-header.h"
+#include "ns3/network-cuts.h"
 #include "ns3/packet.h"
 #include "ns3/udp-socket-factory.h"
 
@@ -128,7 +130,7 @@ UdpCarrier::Send(const PartyNode& to, uint32_t /* session */, const SharedBytes&
 {
     const Freezer::Scope ofKernel(m_local.id);
     if (m_network->flows && !m_local.isStation && !to.isStation &&
-        !(m_local.hasPackets && to.hasPackets))
+        (!(m_local.hasPackets && to.hasPackets) || m_network->flows->IsLocal(m_local.id, to.id)))
     {
         SendTrain(to.id, message);
         return true;
@@ -174,7 +176,14 @@ UdpCarrier::SendTrain(uint32_t to, const SharedBytes& message)
     train.largest += FlowChannel::PPP_HEADER;
     train.last += FlowChannel::PPP_HEADER;
     train.total += uint64_t{train.packets} * FlowChannel::PPP_HEADER;
-    const auto passage = m_network->flows->Send(m_local.id, to, train);
+    auto& flows = *m_network->flows;
+    if (CarrierNat::IsUsed() && !flows.IsLocal(m_local.id, to) && flows.Carries(m_local.id, to) &&
+        !NetworkCuts::Drops(m_local.id, to) && !CarrierNat::PassDatagram(m_local.id, to))
+    {
+        FlowNat::SendToNat(flows, m_local.id, to, static_cast<uint32_t>(train.total));
+        return;
+    }
+    const auto passage = flows.Send(m_local.id, to, train);
     if (passage.lost > 0)
     {
         if (passage.lost < train.packets)

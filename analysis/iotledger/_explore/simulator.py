@@ -68,6 +68,9 @@ class Simulator:
             Method.COUNT: self._count,
         }
 
+        if request.method in (Method.FORK, Method.UNFORKED) and _changes_fidelity(request):
+            request = request._replace(method=Method.RECORD)
+
         def simulate() -> Outcome | bytes:
             self._clear()
             if request.method is not Method.FORK and self._prepared:
@@ -249,6 +252,13 @@ def _parse(job: Job, schedule: Schedule, advance: float = 0.0) -> _core.Scenario
         faults.append({**fault.to_dict(), "at": f"{max(fault.at - advance, 0):.9f}s"})
     listed = f"faults: {json_text(faults)}\n" if faults else ""
     return _core.Scenario.parse(job.scenario_yaml + listed, "explore")
+
+
+def _changes_fidelity(request: Request) -> bool:
+    """Return whether a schedule may give connections packets, which their set-up has to know."""
+    if not any(fault.loss for fault in request.schedule):
+        return False
+    return _parse(request.job, ()).outline.transport.has_message_level
 
 
 def _inject(controls: Controls, fault: Fault) -> None:

@@ -86,7 +86,7 @@ FlowChannel::Join(FlowChannel& peer)
 {
     m_other = &peer;
     peer.m_other = this;
-    if (m_route.from == m_route.to ||
+    if (m_settings->network->IsLocal(m_route.from, m_route.to) ||
         (!CarrierNat::Find(m_route.from) && !CarrierNat::Find(m_route.to)))
     {
         return;
@@ -163,11 +163,6 @@ FlowChannel::Send(const SharedBytes& message)
     if (auto* causes = CauseObserver::Get())
     {
         causes->Write(this, message.GetSize());
-    }
-    if (message.GetSize() > uint64_t{m_settings->initialCwnd} * m_settings->segmentSize &&
-        m_settings->waits)
-    {
-        m_settings->waits->AddLargeMessage(m_route.from, m_route.to, message.GetSize());
     }
     m_waiting.push_back(message);
     m_waitingBytes += message.GetSize();

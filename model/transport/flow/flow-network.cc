@@ -102,6 +102,14 @@ FlowNetwork::Attach(uint32_t node, uint32_t at, const LinkSpec& link, uint32_t q
     }
 }
 
+void
+FlowNetwork::AttachLoopback(uint32_t node, uint32_t at, const LinkSpec& link)
+{
+    m_loopbacks.resize(std::max<std::size_t>(m_loopbacks.size(), node + 1));
+    m_loopbacks[node] = {at, AddLink(link, UNLIMITED)};
+    AddLink(link, UNLIMITED);
+}
+
 bool
 FlowNetwork::HasNode(uint32_t node) const
 {
@@ -246,8 +254,9 @@ FlowNetwork::Passage
 FlowNetwork::SendInVain(const Route& route, const Train& train)
 {
     Node& from = m_nodes[route.from];
-    from.traffic.sent += static_cast<int64_t>(train.total);
-    if (auto* radio = FindRadio(route.from)) // it tries all the same
+    const bool usesLink = route.links[0] == from.up;
+    from.traffic.sent += usesLink ? static_cast<int64_t>(train.total) : 0;
+    if (auto* radio = usesLink ? FindRadio(route.from) : nullptr) // it tries all the same
     {
         const Time duration =
             TimeStep(GetSendingTime(from.up, DirectSimulator::GetSteps(), train.total));
@@ -411,7 +420,7 @@ FlowNetwork::Follow(const Route& route, const Train& train)
             passage.tail = isLost ? passage.tail + 1 : 0;
         }
     }
-    if (from != to)
+    if (!IsLocal(from, to))
     {
         m_nodes[from].traffic.sent += static_cast<int64_t>(train.total);
         const uint64_t each = train.packets == 1 ? train.total : train.total / train.packets;
@@ -458,12 +467,13 @@ FlowNetwork::GetLoss(const Route& route, Time at) const
 void
 FlowNetwork::Count(uint32_t from, uint32_t to, int64_t bytes, Time wait)
 {
-    if (from != to)
+    if (IsLocal(from, to))
     {
-        m_nodes[from].traffic.sent += bytes;
-        m_nodes[to].traffic.received += bytes;
+        return;
     }
-    if (m_radios.size() > 1 && from != to && bytes > 0)
+    m_nodes[from].traffic.sent += bytes;
+    m_nodes[to].traffic.received += bytes;
+    if (m_radios.size() > 1 && bytes > 0)
     {
         AcknowledgeAtRadios(from, to, wait);
     }
@@ -665,6 +675,10 @@ FlowNetwork::FindRoute(uint32_t from, uint32_t to) const
     if (from == to || !HasNode(from) || !HasNode(to))
     {
         return route;
+    }
+    if (IsLocal(from, to))
+    {
+        return {from, to, {m_loopbacks[from].up, m_loopbacks[to].up + 1}};
     }
     auto add = [next = route.links.begin()](uint32_t link) mutable {
         *next = link;

@@ -18,6 +18,7 @@
 #include "ns3/resource-load.h"
 #include "ns3/seldom.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <functional>
@@ -118,7 +119,18 @@ class FlowNetwork : public Object
     /// Links a node to a switch. @param queue packets that wait at the switch's port at most
     void Attach(uint32_t node, uint32_t at, const LinkSpec& link, uint32_t queue);
 
+    /// Gives a node a second link, which it uses for the other nodes that have one to the same
+    /// switch: the loopback interface of their machine. The nodes' traffic does not count it.
+    void AttachLoopback(uint32_t node, uint32_t at, const LinkSpec& link);
+
     bool HasNode(uint32_t node) const;
+
+    /// @return whether two nodes are the same, or talk over a loopback interface.
+    bool IsLocal(uint32_t from, uint32_t to) const
+    {
+        return from == to || (std::max(from, to) < m_loopbacks.size() && m_loopbacks[from].up != 0 &&
+                              m_loopbacks[to].up != 0 && m_loopbacks[from].at == m_loopbacks[to].at);
+    }
 
     /// Takes the link of @p node down or up again. A link that is down loses every train that is
     /// sent from then on, in both directions; what is already under way arrives.
@@ -139,7 +151,7 @@ class FlowNetwork : public Object
     bool Carries(uint32_t from, uint32_t to) const
     {
         return from == to || (m_nodes[from].isUp && m_nodes[to].isUp &&
-                              (m_radios.size() == 1 || IsReachable(to)));
+                              (m_radios.size() == 1 || IsReachable(to) || IsLocal(from, to)));
     }
 
     /// Marks a node that another partition simulates. What is sent to it arrives earlier by
@@ -236,6 +248,12 @@ class FlowNetwork : public Object
         Traffic traffic;
     };
 
+    struct Loopback
+    {
+        uint32_t at{0}; //!< the switch that stands for the machine
+        uint32_t up{0}; //!< the link to it, which the one back follows; 0: the node has none
+    };
+
     /// What Degrade has done to a direction of a link.
     struct Change
     {
@@ -295,6 +313,7 @@ class FlowNetwork : public Object
 
     std::vector<Link> m_links;
     std::vector<Node> m_nodes;       //!< by the number of the ns-3 node
+    std::vector<Loopback> m_loopbacks; //!< likewise, up to the last node that has one
     std::vector<uint32_t> m_uplinks; //!< switch to which a switch sends the rest; itself: none
     std::unordered_map<uint64_t, uint32_t> m_trunks; //!< links by the switches that they join
     Time m_lead;

@@ -6,7 +6,6 @@
 
 #include "mixed-transport.h"
 
-#include "ns3/cell-station.h"
 #include "ns3/flow-network.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/ipv4.h"
@@ -50,17 +49,15 @@ MixedTransport::SetTransports(Ptr<Transport> packets, Ptr<Transport> messages)
 }
 
 void
-MixedTransport::SetStationPeers(std::function<bool(Ptr<Node>)> isChosen)
+MixedTransport::SetPacketRule(PacketRule rule)
 {
-    m_isChosen = std::move(isChosen);
+    m_rule = std::move(rule);
 }
 
 bool
 MixedTransport::UsesPackets(const Ptr<Node>& node, const Ptr<Node>& peer) const
 {
-    return HasPackets(node) && HasPackets(peer) &&
-           (!m_isChosen || node->GetObject<CellStation>() || peer->GetObject<CellStation>() ||
-            (m_isChosen(node) && m_isChosen(peer)));
+    return HasPackets(node) && HasPackets(peer) && (!m_rule || m_rule(node, peer));
 }
 
 Transport&
@@ -124,7 +121,7 @@ MixedTransport::DoDispose()
 {
     m_packets = nullptr;
     m_messages = nullptr;
-    m_isChosen = nullptr;
+    m_rule = nullptr;
     Transport::DoDispose();
 }
 

@@ -19,9 +19,10 @@ namespace iotledger
 
 /**
  * @ingroup iot-ledger
- * @brief Opens a channel of packets between two nodes that have packets, and of messages otherwise.
+ * @brief Opens a channel of packets between some nodes, and of messages between the others.
  *
- * A node has packets if it has an Internet stack; it accepts both kinds of channel.
+ * A node that has an Internet stack accepts both kinds of channel. By default, a channel is of
+ * packets if both its nodes have one.
  */
 class MixedTransport : public Transport
 {
@@ -30,9 +31,10 @@ class MixedTransport : public Transport
 
     void SetTransports(Ptr<Transport> packets, Ptr<Transport> messages);
 
-    /// Has a channel with a CellStation at one end always be of packets, for which all nodes need an
-    /// Internet stack. @param isChosen the other nodes that have packets between each other
-    void SetStationPeers(std::function<bool(Ptr<Node>)> isChosen);
+    /// Returns whether a channel between two nodes with an Internet stack is of packets.
+    using PacketRule = std::function<bool(const Ptr<Node>& node, const Ptr<Node>& peer)>;
+
+    void SetPacketRule(PacketRule rule);
 
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
@@ -56,7 +58,7 @@ class MixedTransport : public Transport
 
     Ptr<Transport> m_packets;
     Ptr<Transport> m_messages;
-    std::function<bool(Ptr<Node>)> m_isChosen; //!< null: there is no cell
+    PacketRule m_rule; //!< null: all such channels are
 };
 
 } // namespace iotledger

@@ -89,6 +89,43 @@ CarrierNat::CarrierNat(Time timeout, Action action, ExpiredCallback expired)
 {
 }
 
+void
+CarrierNat::SetDatagramFiltering(bool isOn)
+{
+    m_filtersDatagrams = isOn;
+}
+
+void
+CarrierNat::SetInitialSilence(Time silence)
+{
+    m_initialSilence = std::move(silence);
+}
+
+bool
+CarrierNat::PassDatagram(uint32_t from, uint32_t to)
+{
+    if (CarrierNat* own = Find(from))
+    {
+        own->m_lastDatagram = GetNow();
+        own->m_hasDropped = false;
+    }
+    CarrierNat* nat = Find(to);
+    if (!nat || !nat->m_filtersDatagrams)
+    {
+        return true;
+    }
+    nat->m_lastDatagram = nat->m_lastDatagram.value_or(GetNow() - nat->m_initialSilence);
+    if (GetNow() - *nat->m_lastDatagram < nat->m_timeout)
+    {
+        return true;
+    }
+    if (!std::exchange(nat->m_hasDropped, true))
+    {
+        nat->m_expired(from);
+    }
+    return false;
+}
+
 const CarrierNat::Outage*
 CarrierNat::FindOutage(uint32_t peer, Time time) const
 {

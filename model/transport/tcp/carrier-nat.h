@@ -14,6 +14,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace ns3
@@ -32,9 +33,13 @@ class NatPackets;
  * at the switch end of the node's link. NatPackets applies it at packet level, FlowNat at message
  * level.
  *
+ * The node's UDP socket has one mapping for all peers. Each datagram from the node renews it, and
+ * datagrams to the node are dropped once the timeout has passed since.
+ *
  * Source: RFC 5382, section 5: a NAT may abandon an idle connection, either silently or with a
- * reset to both ends.
- * Left out: translation of addresses and ports, and filtering of connections to the node.
+ * reset to both ends. RFC 4787: the mapping and the filtering of UDP are endpoint-independent
+ * (REQ-1 and REQ-8), and outbound datagrams refresh the mapping (section 4.3, REQ-6).
+ * Left out: translation of addresses and ports, and filtering of TCP connections to the node.
  */
 class CarrierNat
 {
@@ -82,7 +87,8 @@ class CarrierNat
     using ExpiredCallback = std::function<void(uint32_t peer)>;
 
     /// Puts a node behind a NAT until Simulator::Destroy. Nodes are given by their ns-3 numbers.
-    /// @param timeout more than zero @param expired is called when a mapping has
+    /// @param timeout more than zero @param expired is called when a connection's mapping has
+    /// expired, and for the first datagram that an expired mapping drops
     static void Install(uint32_t node, Time timeout, Action action, ExpiredCallback expired);
 
     static bool IsUsed() //!< @return whether any node is behind a NAT
@@ -100,6 +106,15 @@ class CarrierNat
     /// @return the first outage towards @p peer that had not ended at @p time; null: there is none
     const Outage* FindOutage(uint32_t peer, Time time) const;
 
+    void SetDatagramFiltering(bool isOn); //!< off: all datagrams pass, as with port forwarding
+
+    /// Says how long the node has been silent when a datagram comes before it has sent any.
+    void SetInitialSilence(Time silence);
+
+    /// Applies the NATs of two nodes, if they have any, to a datagram that is sent now.
+    /// @return whether it reaches @p to
+    static bool PassDatagram(uint32_t from, uint32_t to);
+
   private:
     friend class NatPackets;
 
@@ -115,6 +130,10 @@ class CarrierNat
     Action m_action;
     ExpiredCallback m_expired;
     std::map<uint32_t, Peer> m_peers;
+    bool m_filtersDatagrams{true};
+    Time m_initialSilence;
+    std::optional<Time> m_lastDatagram;  //!< from the node
+    bool m_hasDropped{false};            //!< a datagram to the node since then
     const NatPackets* m_switch{nullptr}; //!< where the NAT is; null until the node sends a packet
 };
 

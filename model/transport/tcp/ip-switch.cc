@@ -67,6 +67,12 @@ IpSwitch::SetUplink(Ptr<NetDevice> port)
 }
 
 void
+IpSwitch::SetLoopback()
+{
+    m_isLoopback = true;
+}
+
+void
 IpSwitch::Degrade(Ptr<NetDevice> port, Time delay, double loss, Ptr<UniformRandomVariable> random)
 {
     auto& degradation = m_degradations[port->GetIfIndex()];
@@ -157,7 +163,7 @@ IpSwitch::Forward(Ptr<NetDevice> device,
     {
         return false;
     }
-    if (CarrierNat::IsUsed() && device && !ipv6 && !PassNats(*packet))
+    if (CarrierNat::IsUsed() && device && !ipv6 && !m_isLoopback && !PassNats(*packet))
     {
         return false;
     }

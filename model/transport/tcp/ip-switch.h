@@ -52,6 +52,9 @@ class IpSwitch : public Object
     /// Sets the port for unknown addresses. Without an uplink, packets to them are dropped.
     void SetUplink(Ptr<NetDevice> port);
 
+    /// Says that the switch stands for a machine's loopback interface, which no NAT is on.
+    void SetLoopback();
+
     /// Delays and loses packets of the link at @p port from now on, in both directions. Packets keep
     /// their order when the delay falls. @param loss share of packets @param random decides which
     void Degrade(Ptr<NetDevice> port, Time delay, double loss, Ptr<UniformRandomVariable> random);
@@ -92,6 +95,7 @@ class IpSwitch : public Object
     Ptr<Node> m_node;
     Ports m_ports; //!< in the order of their addresses
     Ptr<NetDevice> m_uplink;
+    bool m_isLoopback{false};
     std::unique_ptr<NatPackets> m_nats; //!< null until a packet comes in a network with NATs
     std::map<uint32_t, Degradation> m_degradations; //!< by the port's number at the node
 };

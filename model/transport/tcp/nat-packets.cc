@@ -22,6 +22,7 @@ namespace
 
 constexpr uint32_t NAT_ADDRESS_OF_NODE_0 = 0x0A000001; //!< as FlowNetwork::GetAddress has it
 constexpr uint8_t TCP_IN_IP = 6;                       //!< protocol number (RFC 9293, section 3.1)
+constexpr uint8_t UDP_IN_IP = 17;                      //!< protocol number (RFC 768)
 constexpr uint8_t TIME_TO_LIVE = 64;                   //!< ns-3's and Linux's default
 
 } // namespace
@@ -56,12 +57,18 @@ NatPackets::Pass(const Packet& packet, uint32_t offset)
     std::array<uint8_t, std::size_t{2} * SIZE> bytes{};
     NS_ASSERT(offset <= SIZE);
     const uint8_t* ip = bytes.data() + offset;
-    if (packet.CopyData(bytes.data(), offset + SIZE) < offset + SIZE || ip[9] != TCP_IN_IP)
+    const uint32_t copied = packet.CopyData(bytes.data(), offset + SIZE);
+    const auto u16 = [ip](int at) { return static_cast<uint16_t>(ip[at] << 8 | ip[at + 1]); };
+    const auto u32 = [&u16](int at) { return uint32_t{u16(at)} << 16 | u16(at + 2); };
+    if (ip[9] == UDP_IN_IP)
+    {
+        return CarrierNat::PassDatagram(u32(12) - NAT_ADDRESS_OF_NODE_0,
+                                        u32(16) - NAT_ADDRESS_OF_NODE_0);
+    }
+    if (copied < offset + SIZE || ip[9] != TCP_IN_IP)
     {
         return true;
     }
-    const auto u16 = [ip](int at) { return static_cast<uint16_t>(ip[at] << 8 | ip[at + 1]); };
-    const auto u32 = [&u16](int at) { return uint32_t{u16(at)} << 16 | u16(at + 2); };
     const Segment segment{u32(12) - NAT_ADDRESS_OF_NODE_0,
                           u32(16) - NAT_ADDRESS_OF_NODE_0,
                           u16(20),

@@ -28,14 +28,23 @@ SingleLinkRouting::GetTypeId()
     return tid;
 }
 
+void
+SingleLinkRouting::SetLoopback(Ptr<NetDevice> device,
+                               std::shared_ptr<const std::set<Ipv4Address>> neighbors)
+{
+    m_loopback = Create<Ipv4Route>(*m_route);
+    m_loopback->SetOutputDevice(device);
+    m_neighbors = std::move(neighbors);
+}
+
 Ptr<Ipv4Route>
 SingleLinkRouting::RouteOutput(Ptr<Packet> /* packet */,
-                               const Ipv4Header& /* header */,
+                               const Ipv4Header& header,
                                Ptr<NetDevice> /* oif */,
                                Socket::SocketErrno& sockerr)
 {
     sockerr = m_route ? Socket::ERROR_NOTERROR : Socket::ERROR_NOROUTETOHOST;
-    return m_route;
+    return m_neighbors && m_neighbors->contains(header.GetDestination()) ? m_loopback : m_route;
 }
 
 bool
@@ -97,6 +106,7 @@ void
 SingleLinkRouting::DoDispose()
 {
     m_ipv4 = nullptr;
+    m_loopback = nullptr;
     m_route = nullptr;
     Ipv4RoutingProtocol::DoDispose();
 }

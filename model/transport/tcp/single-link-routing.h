@@ -10,6 +10,9 @@
 #include "ns3/ipv4-routing-protocol.h"
 #include "ns3/ns3-compatibility.h"
 
+#include <memory>
+#include <set>
+
 namespace ns3
 {
 namespace iotledger
@@ -17,7 +20,8 @@ namespace iotledger
 
 /**
  * @ingroup iot-ledger
- * @brief IPv4 routing of an end node that has one link, over which it sends all packets.
+ * @brief IPv4 routing of an end node that has one link, over which it sends all packets
+ * but those to the other nodes of its machine.
  *
  * Received packets are delivered if they are for the link's own address and refused otherwise,
  * because an end node forwards nothing. Unlike ns-3's static routing, this class searches no table
@@ -31,6 +35,9 @@ class SingleLinkRouting : public Ipv4RoutingProtocol
     using RouteInputArgument = ArgumentOf<&Ipv4RoutingProtocol::RouteInput, N>;
 
     static TypeId GetTypeId();
+
+    /// Has packets to @p neighbors leave by @p device, which has an interface after the link's.
+    void SetLoopback(Ptr<NetDevice> device, std::shared_ptr<const std::set<Ipv4Address>> neighbors);
 
     Ptr<Ipv4Route> RouteOutput(Ptr<Packet> packet,
                                const Ipv4Header& header,
@@ -60,6 +67,8 @@ class SingleLinkRouting : public Ipv4RoutingProtocol
     Ptr<Ipv4Route> m_route;  //!< the one route, shared by all packets; null: the link is down
     uint32_t m_interface{0}; //!< the link's interface number
     Ipv4Address m_local;     //!< the link's address
+    Ptr<Ipv4Route> m_loopback; //!< to the neighbors
+    std::shared_ptr<const std::set<Ipv4Address>> m_neighbors; //!< null: there are none
 };
 
 } // namespace iotledger

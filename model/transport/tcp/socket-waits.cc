@@ -97,22 +97,6 @@ SocketWaits::AddRetransmission(uint32_t node, Ipv4Address peer, int64_t wait)
     m_totals[{node, peer, SocketObstacle::LOSS}].Add(wait);
 }
 
-void
-SocketWaits::AddLargeMessage(uint32_t node, uint32_t peer, uint64_t size)
-{
-    for (const uint32_t end : {node, peer})
-    {
-        auto& largest = m_largeMessages[end];
-        largest = std::max(largest, size);
-    }
-}
-
-const std::map<uint32_t, uint64_t>&
-SocketWaits::GetLargeMessages() const
-{
-    return m_largeMessages;
-}
-
 Time
 SocketWaits::GetWait(uint32_t node) const
 {

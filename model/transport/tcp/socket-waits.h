@@ -69,12 +69,6 @@ class SocketWaits
     /// Counts data that is sent again. @param wait [steps of Time] since it was last sent
     void AddRetransmission(uint32_t node, Ipv4Address peer, int64_t wait);
 
-    /// Notes a message at message level that is larger than TCP's initial window. @param size [B]
-    void AddLargeMessage(uint32_t node, uint32_t peer, uint64_t size);
-
-    /// @return by node, the largest of these messages that it has sent or was sent [B].
-    const std::map<uint32_t, uint64_t>& GetLargeMessages() const;
-
     Time GetWait(uint32_t node) const; //!< @return the age of its oldest message that waits
 
     /// @return the waits since the last call, including those of messages that still wait.
@@ -87,7 +81,6 @@ class SocketWaits
     std::multimap<uint32_t, SocketBacklog*> m_backlogs; //!< by node
     std::vector<bool> m_hasWaited;                      //!< by node
     std::function<void(uint32_t node)> m_listener;
-    std::map<uint32_t, uint64_t> m_largeMessages; //!< [B] by node
 };
 
 /// The messages that wait in one connection. There is at least one. Internal.

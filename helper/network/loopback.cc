@@ -1,0 +1,67 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "loopback.h"
+
+#include "ns3/network-description.h"
+#include "ns3/network-section.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+
+#include <algorithm>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+FlowNetwork::LinkSpec
+GetLoopbackLink()
+{
+    // Estimates. The fit of a real Fabric network on one machine has 20 Gbps and 15 us
+    // (scenarios/fabric-validation.yaml), and a ping between two containers takes about 0.1 ms.
+    return {DataRate("20Gbps"), MicroSeconds(25), 0};
+}
+
+void
+SetLoopbackDefaults(ScenarioPoint& point)
+{
+    const auto& hosts = point.Get<NetworkSettings>().hosts;
+    const auto* written = point.FindWritten("network.link");
+    if (point.GetText("network.loopback") == "never" ||
+        std::ranges::none_of(hosts, &HostPlacement::shared) || (written && DescribesLink(*written)))
+    {
+        return;
+    }
+    const NodeIndex index(hosts);
+    const auto& nodes = point.GetNodeNames();
+    const auto first = nodes.empty() ? std::nullopt : index.FindFirst(nodes.front());
+    const auto isThere = [&](const std::string& node) { return index.FindFirst(node) == first; };
+    if (first && hosts[*first].shared && std::ranges::all_of(nodes, isThere))
+    {
+        const auto link = GetLoopbackLink();
+        point.SetDefault("network.link.rate", quantity::FormatRate(link.rate));
+        point.SetDefault("network.link.delay", quantity::FormatTime(link.delay));
+    }
+}
+
+bool
+UsesLoopback(const ScenarioPoint& point, const NodeDescription& nodes, bool isWholeNetwork)
+{
+    const auto& mode = point.GetText("network.loopback");
+    if (!nodes.host->shared || mode == "never" || !nodes.link.cell.empty())
+    {
+        return false;
+    }
+    const auto describesLink = [&point](std::size_t entry) {
+        return DescribesLink(point.Find("network.links")->items[entry]);
+    };
+    return mode == "always" ||
+           (!isWholeNetwork && std::ranges::none_of(nodes.linkEntries, describesLink));
+}
+
+} // namespace iotledger
+} // namespace ns3
