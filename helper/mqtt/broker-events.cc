@@ -47,6 +47,8 @@ BrokerEvents::BrokerEvents(EventLog& events, Ptr<MqttBroker> broker, std::string
     broker->TraceConnectWithoutContext("Dropped", MakeSink(&BrokerEvents::HandleDropped, this));
     broker->TraceConnectWithoutContext("Restricted",
                                        MakeSink(&BrokerEvents::HandleRestricted, this));
+    broker->TraceConnectWithoutContext("SubscriptionsLost",
+                                       MakeSink(&BrokerEvents::HandleSubscriptionsLost, this));
 }
 
 BrokerWindows&
@@ -81,6 +83,16 @@ BrokerEvents::Watch(Ptr<MqttBridge> bridge, const std::string& remote)
     };
     bridge->TraceConnectWithoutContext("Discarded",
                                        MakeSink<const MqttPublish&, MqttReasonCode>(handle));
+}
+
+void
+BrokerEvents::HandleSubscriptionsLost(uint32_t sessions, bool hasPersistence)
+{
+    const char* key = hasPersistence ? "mqtt.autosaveInterval" : "mqtt.persistence";
+    m_events.Add(m_node,
+                 "subscriptions-lost",
+                 Format("sessions not restored: {}", sessions),
+                 EventFields().Count(sessions).Cause(key));
 }
 
 void

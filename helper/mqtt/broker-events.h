@@ -52,6 +52,7 @@ class BrokerEvents
     void Finish(); //!< writes the rows for all other messages, overflows and the window
 
   private:
+    void HandleSubscriptionsLost(uint32_t sessions, bool hasPersistence);
     void HandleMalformed(const std::string& clientId, const std::string& reason);
     void HandleRefused(const std::string& clientId, MqttReasonCode reason);
     void HandleRestricted(const std::string& clientId,

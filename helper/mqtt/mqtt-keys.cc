@@ -382,6 +382,13 @@ DescribeMqtt()
             "The broker's listen backlog was full during the run, so TCP segments of connecting "
             "clients were dropped. The event is written at the end of the run.", {
             {"count", "Number of segments dropped."}}},
+        {"subscriptions-lost",
+            "A broker has restarted without the persistent sessions of subscribers. It drops the "
+            "messages that arrive before they have subscribed again.", {
+            {"count", "Number of sessions."},
+            {"cause",
+                "The key that would have kept them: mqtt.persistence, or mqtt.autosaveInterval if "
+                "they were newer than the last save."}}},
         {"window-full",
             "An in-flight limit held a broker's messages back from connected clients or bridges. "
             "The event is written at the end of the run, once for each key.", {

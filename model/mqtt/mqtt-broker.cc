@@ -324,6 +324,11 @@ MqttBroker::GetTypeId()
                             "A broker with Persistence has written its state to disk.",
                             MakeTraceSourceAccessor(&MqttBroker::m_savedTrace),
                             "ns3::iotledger::MqttBroker::SavedTracedCallback")
+            .AddTraceSource("SubscriptionsLost",
+                            "The broker has restarted without the persistent sessions of some "
+                            "subscribers of QoS 1 or 2.",
+                            MakeTraceSourceAccessor(&MqttBroker::m_subscriptionsLostTrace),
+                            "ns3::iotledger::MqttBroker::SubscriptionsLostTracedCallback")
             .AddTraceSource("Restricted",
                             "Access control, the keep-alive limit or a rate limit has refused, "
                             "dropped or delayed a packet. The last argument is the topic, or the "
@@ -511,6 +516,12 @@ MqttBroker::Exit(bool isOrderly)
         if (connection.session && !connection.bridge)
         {
             m_disconnectedTrace(connection.clientId, MqttSessionEnd::STOPPED);
+        }
+    });
+    m_sessions.ForEach([this](const MqttSession& session) {
+        if (session.expiry > 0 && session.isReceiver && !session.bridge)
+        {
+            m_formerSubscribers.push_back(session.clientId);
         }
     });
     m_dispatcher.GetRouter().Clear();
@@ -729,6 +740,11 @@ MqttBroker::Launch()
 {
     m_started = GetNow();
     m_database.Load(m_sessions, m_dispatcher.GetRouter());
+    const auto isLost = [this](const std::string& client) { return !m_sessions.FindClient(client); };
+    if (const auto lost = std::ranges::count_if(std::exchange(m_formerSubscribers, {}), isLost))
+    {
+        m_subscriptionsLostTrace(static_cast<uint32_t>(lost), m_persistence);
+    }
     if (!TakesTimeToSave() || m_database.GetSize() == 0)
     {
         Listen();

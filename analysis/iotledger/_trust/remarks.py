@@ -106,6 +106,13 @@ def of_delay(key: str, seconds: float) -> Remark:
     )
 
 
+def of_lost_subscriptions(keys: Sequence[str]) -> Remark:
+    """Return the remark about a broker that restarted without its subscribers' sessions."""
+    lead, remedy = "The restarted broker lost the subscriptions", f"see {listed(keys)}"
+    versions = [f"{lead}, so what arrives depends on who reconnects first; {remedy}."]
+    return Remark(UNKNOWN, 0.0, [*versions, f"{lead}; {remedy}."])
+
+
 def of_windows(windows: Sequence[Window]) -> list[Remark]:
     """Return a remark about each in-flight limit that was reached."""
     return [_of_window(window, is_alone=len(windows) == 1) for window in windows]

@@ -140,7 +140,7 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
     if not rows:
         return Trust()
     found = {cost.title: remarks.of_unknown(cost) for _, cost in rows if cost.unknown}
-    points: set[int] = set()  # whose in-flight limits bear on a figure
+    points: set[int] = set()  # whose brokers bear on a figure
     for focus in foci:
         shares = Shares(tables, focus)
         if shares.passes_broker:
@@ -148,6 +148,9 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
         for title, remark in _remarks(tables, rows, shares):
             if title not in found or remark.rank > found[title].rank:
                 found[title] = remark
+    lost = tables.events[tables.events["event"] == "subscriptions-lost"]
+    if keys := sorted(set(lost.loc[lost["point"].isin(points), "cause"])):
+        found["subscriptions"] = remarks.of_lost_subscriptions(keys)
     reached = windows.find(tables, sorted(points))
     text = remarks.write([*found.values(), *remarks.of_windows(reached)])
     return Trust(text, [cost for _, cost in rows], _table(rows, len(tables.points)))
