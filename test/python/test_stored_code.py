@@ -7,6 +7,7 @@ import contextlib
 import io
 import json
 import os
+import pickle
 import pty
 import shutil
 import subprocess
@@ -122,12 +123,14 @@ def received(study, tmp_path, monkeypatch):
     ],
     ids=" ".join,
 )
-def test_a_command_names_the_code_and_a_no_executes_nothing(arguments):
+def test_a_command_names_the_code_and_a_no_or_a_missing_terminal_executes_nothing(arguments):
     Path("includes.yaml").write_text("include: r/scenario.yaml\n")
 
     said = decline(*arguments)
+    code, without_terminal = call(*arguments, typed="y\n", stream=io.TextIOWrapper)
 
     assert said.startswith(NOTE) and "/inputs/code/plant.py\n" in said
+    assert (code, MARK.exists()) == (2, False) and "--allow-code" in without_terminal
 
 
 @pytest.mark.parametrize("typed", ["", "\n", "perhaps\n"])
@@ -146,15 +149,73 @@ def test_a_yes_on_a_real_terminal_executes_the_code():
         assert QUESTION in screen.read(4096).decode() and MARK.exists()
 
 
-def test_a_script_is_told_but_not_asked():
-    assert call("trace", "r", stream=io.TextIOWrapper) == (0, f"{NOTE}  {COPY}\n")
+def test_the_option_stands_for_a_yes():
+    code, said = call("trace", "r", "--allow-code", stream=io.TextIOWrapper)
+
+    assert (code, said, MARK.exists()) == (0, f"{NOTE}  {COPY}\n", True)
+
+
+@pytest.mark.parametrize(
+    "simulate",
+    [
+        lambda: il.trace("r"),
+        lambda: il.trace("single"),
+        lambda: il.run("r/scenario.yaml"),
+        lambda: il.run({"include": "r/scenario.yaml"}),
+        lambda: il.run(il.Scenario.load("r/scenario.yaml").at_point({}).copy().set("seed", 2)),
+        lambda: il.run(pickle.loads(pickle.dumps(il.Scenario.load("r/scenario.yaml")))),
+        lambda: il.Simulation("r/0001/scenario.yaml"),
+        lambda: il.sweep("r/scenario.yaml"),
+        lambda: il.find("r/scenario.yaml", "devices.meter.count", "loss < 1%"),
+        lambda: il.explore("r/scenario.yaml"),
+        lambda: il.sensitivity("r/scenario.yaml"),
+    ],
+)
+def test_python_refuses_the_code(simulate):
+    with pytest.raises(il.ScenarioError, match="inputs/code/plant.py.*allow_code"):
+        simulate()
+
+    assert not MARK.exists()
+
+
+def test_python_executes_the_code_once_it_is_allowed():
+    il.trace("r", allow_code=True)
+    MARK.unlink()
+
+    il.run(il.Scenario.load("r/scenario.yaml").allow_code())
+
     assert MARK.exists()
 
 
-def test_python_is_not_asked(capsys):
-    il.trace("r")
+@pytest.mark.parametrize("simulate", [il.run, il.sweep])
+def test_a_result_is_the_users_own_until_it_is_changed_or_moved(simulate):
+    write_sources()
+    simulate("plant.yaml", out="mine")
+    Path("plant.py").unlink()
 
-    assert MARK.exists() and not capsys.readouterr().err
+    assert call("trace", "mine", stream=io.TextIOWrapper)[0] == 0
+    il.trace("mine")
+
+    Path("mine").rename("moved")
+    MARK.unlink()
+    decline("trace", "moved")
+    Path("moved").rename("mine")
+    edit("mine/inputs/code/plant.py", "return None", "return")
+    decline("trace", "mine")
+
+
+def test_sources_next_to_the_users_results_are_the_users_own():
+    write_sources()
+
+    for _ in range(2):
+        il.run("plant.yaml", out=".")
+
+
+def test_an_installed_function_that_the_users_result_names_is_not_asked_about():
+    Path("own.yaml").write_text("check: 'builtins:print'\ntraffic: { duration: 2s }\n")
+    il.sweep("own.yaml", out="mine")
+
+    assert call("check", "mine/scenario.yaml", stream=io.TextIOWrapper)[0] == 0
 
 
 @pytest.mark.parametrize("result", ["r", "single"])
@@ -185,11 +246,13 @@ def test_an_original_inside_the_result_is_not_the_users_own(result, origin):
     decline("trace", result)
 
 
-def test_an_installed_function_that_a_result_names_is_asked_about():
+@pytest.mark.parametrize("file", ["r/scenario.yaml", "includes.yaml"])
+def test_an_installed_function_that_a_result_names_is_asked_about(file):
     write_sources()
+    Path("includes.yaml").write_text("include: r/scenario.yaml\n")
     edit("r/scenario.yaml", "inputs/code/plant.py:check", "pprint:pprint")
 
-    assert "  pprint:pprint\n" in decline("run", "r/scenario.yaml")
+    assert "  pprint:pprint\n" in decline("run", file)
 
 
 def test_a_finding_is_part_of_a_result():

@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 import argparse
+import os
 import re
 from pathlib import Path
 from typing import Any, NoReturn, TypeAlias
 
 from .._base import places
-from .errors import BAD_INPUT
+from .errors import BAD_INPUT, BadInput
 
 
 class Parser(argparse.ArgumentParser):
@@ -57,6 +58,23 @@ def add_scenario(
             type=to_count,
             help="number of parallel runs (default: one per core)",
         )
+    add_allow_code(command)
+
+
+def add_allow_code(command: argparse.ArgumentParser) -> None:
+    """Adds --allow-code."""
+    command.add_argument(
+        "--allow-code",
+        action="store_true",
+        help="execute the code that came with someone else's result, without asking",
+    )
+
+
+def check_replace(options: argparse.Namespace, *outputs: Path) -> None:
+    """Raises BadInput if one of the files to write exists, unless the command has --replace."""
+    for output in outputs:
+        if os.path.lexists(output) and not options.replace:
+            raise BadInput(f"{output}: the file exists; choose another with -o, or add --replace")
 
 
 def add_sweep(command: argparse.ArgumentParser) -> None:

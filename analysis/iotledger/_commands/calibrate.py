@@ -15,7 +15,7 @@ from typing import Callable
 from .._base.files import replacing
 from .._base.places import PROFILES
 from . import calibrate_fabric
-from .arguments import Commands, to_count, to_path
+from .arguments import Commands, add_allow_code, check_replace, to_count, to_path
 from .errors import DONE, FAILED, BadInput, one_line, printable, require_linux, warn
 
 BASE = "raspberry-pi-4"  # the default of --base
@@ -36,6 +36,9 @@ def add_parser(commands: Commands) -> None:
         type=to_path,
         help="profile file to write (default: profile-<host>.yaml; <broker>-<host>.yaml with "
         "--broker; <scenario>-costs.yaml with --fabric; profile-<FILE>.yaml with --speed)",
+    )
+    calibrate.add_argument(
+        "--replace", action="store_true", help="overwrite the files to write if they exist"
     )
     calibrate.add_argument(
         "--speed",
@@ -107,6 +110,7 @@ def add_parser(commands: Commands) -> None:
     fabric.add_argument(
         "--jobs", metavar="N", type=to_count, help="number of parallel runs (default: one per core)"
     )
+    add_allow_code(calibrate)
     calibrate.set_defaults(command=execute)
 
 
@@ -130,7 +134,7 @@ def _check_combination(options: argparse.Namespace) -> None:
         raise BadInput("--base: expected --speed with it")
     if len(options.speed or ()) > 1:
         raise BadInput("--speed: expected one file; join the outputs of a machine with cat")
-    for name in ("hold_out", "settings", "seed", "jobs"):
+    for name in ("hold_out", "settings", "seed", "jobs", "allow_code"):
         if kind != "fabric" and getattr(options, name):
             flag = name.replace("_", "-").replace("settings", "set")
             raise BadInput(f"--{flag}: expected --fabric with it")
@@ -151,6 +155,7 @@ def execute(options: argparse.Namespace) -> int:
     output = options.output or Path(f"{kind}-{machine}.yaml")
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
+    check_replace(options, output)
     if options.speed:
         base = BASE if options.base is None else options.base
         calibrate_host.convert(options.speed[0], output, base)

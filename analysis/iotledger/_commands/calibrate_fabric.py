@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Sequence
 
 from .._base import places
 from .._base.text import listed, shortened
+from .arguments import check_replace
 from .common import load_scenario, simulator
 from .errors import DONE, FAILED, BadInput, refuse, unwritable, warn
 
@@ -133,20 +134,27 @@ def _check_output(options: argparse.Namespace) -> Path:
         raise BadInput(
             f"{output}: expected a new file or a cost profile to replace, got another file"
         )
+    check_replace(options, output, *_name_error_files(output))
     return output
+
+
+def _name_error_files(output: Path) -> tuple[Path, Path]:
+    """Return the table and the plot of a profile's errors."""
+    out = Path("results") / f"calibrate-{output.stem}"
+    return out / "errors.csv", out / "errors.png"
 
 
 def _write(calibration: Calibration, output: Path, setup: str) -> None:
     from .._calibrate import fabric_output
     from .._results.merge import write_text
 
-    out = Path("results") / f"calibrate-{output.stem}"
+    table, plot = _name_error_files(output)
     try:
         write_text(output, calibration.to_profile(output, setup))
         print(f"profile: {output}; to use it, set fabric.costs to this file")
-        out.mkdir(parents=True, exist_ok=True)
-        write_text(out / "errors.csv", fabric_output.to_csv(calibration))
-        fabric_output.draw(calibration, out / "errors.png")
+        table.parent.mkdir(parents=True, exist_ok=True)
+        write_text(table, fabric_output.to_csv(calibration))
+        fabric_output.draw(calibration, plot)
     except OSError as error:
-        raise unwritable(error, out) from None
-    print(f"table:   {out / 'errors.csv'}\nplot:    {out / 'errors.png'}")
+        raise unwritable(error, table.parent) from None
+    print(f"table:   {table}\nplot:    {plot}")

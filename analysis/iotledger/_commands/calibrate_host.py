@@ -92,7 +92,7 @@ def describe(output: Path, command_for_rest: str = "", is_extended: bool = False
             text = f"{origin}: {names}"
             print(textwrap.fill(text, WIDTH, subsequent_indent="  ", break_on_hyphens=False))
     if command_for_rest:
-        print("to measure more, run this on that machine, and calibrate again:")
+        print("to measure more, run this on that machine, and calibrate again with --replace:")
         print(printable(f"  {command_for_rest}"))
     print()
     for row, fields in host.rows.items():

@@ -71,9 +71,9 @@ def _read(options: argparse.Namespace) -> Any:
         scenario = read_scenario(options)
     except simulator().ScenarioError as error:
         if error.partial:
-            confirm(error.partial, options.scenario, only_imports=True)
+            confirm(error.partial, options.scenario, options.allow_code, only_imports=True)
         raise
-    confirm(scenario, options.scenario, only_imports=True)
+    confirm(scenario, options.scenario, options.allow_code, only_imports=True)
     return scenario
 
 

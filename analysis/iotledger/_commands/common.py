@@ -55,7 +55,7 @@ def load_scenario(options: argparse.Namespace, defaults: str = "", more: Sequenc
         options.set_keys = scenario.overridden  # by their full names
         if options.pcap:
             core.check_nodes(options.pcap, "--pcap-nodes", scenario)
-        confirm(scenario, options.scenario)
+        confirm(scenario, options.scenario, options.allow_code)
     except ImportError as error:
         raise _not_built(error) from None
     except ValueError as error:

@@ -173,7 +173,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         if options.keep:  # the sweep may then continue with the scenario that it has stored
             older, _ = former_defaults.apply(out, scenario)
             if older is not scenario:
-                confirm(older, out)
+                confirm(older, out, options.allow_code)
         planner = partial(
             sweeps.make_plan,
             scenario,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import argparse
 
-from .arguments import Commands, to_count, to_path
+from .arguments import Commands, add_allow_code, to_count, to_path
 from .common import simulator
 from .errors import DONE, BadInput, one_line, refuse, unwritable
 
@@ -19,8 +19,8 @@ def add_parser(commands: Commands) -> None:
         description="Repeat a finished run, and show what one transaction, message or operation "
         "waited for.",
         epilog="Repeating the run executes the result's plug-ins, chaincode and Caliper modules. "
-        "This command names them first. On a terminal it also asks, unless they match your own "
-        "files. 'report' and 'compare' never execute a result's code (see doc/results.rst).",
+        "This command names them first. Unless they are your own, it needs a yes or --allow-code. "
+        "'report' and 'compare' never execute a result's code (see doc/results.rst).",
     )
     trace.add_argument(
         "folder", metavar="RESULTS", type=to_path, help="the folder of a finished result"
@@ -57,6 +57,7 @@ def add_parser(commands: Commands) -> None:
         type=to_path,
         help="folder for the trace's HTML, SVG and JSON files (default: RESULTS/traces)",
     )
+    add_allow_code(trace)
     trace.set_defaults(command=execute)
 
 
@@ -74,7 +75,7 @@ def execute(options: argparse.Namespace) -> int:
         tables, row, folder, scenario = select(
             result, options.id, options.table, options.point, options.run
         )
-        confirm(scenario.core, options.folder)
+        confirm(scenario.core, options.folder, options.allow_code)
         path = follow(tables, row, folder, scenario)
     except Exception as error:  # also whatever a plug-in raises
         if isinstance(error, FileNotFoundError) and not is_blamed(error):

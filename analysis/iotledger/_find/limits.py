@@ -523,7 +523,7 @@ def find(
         ValueError: The key or the condition does not fit the scenario.
         SweepError: A run failed.
     """
-    scenario = Scenario.of(scenario, devices)
+    scenario = Scenario._to_run(scenario, devices)
     if precision is not None:
         scenario.set("precision", precision)
     fixed = None if as_written else ()

@@ -18,7 +18,7 @@ from .._base.places import explain_misspelled, find_scenario
 from .._base.points import expand, yaml_text
 from .._evaluation import availability
 from .._parts.script_objects import Objects
-from .._store import relocation
+from .._store import relocation, stored_code
 
 if TYPE_CHECKING:
     import pandas
@@ -35,6 +35,7 @@ class Scenario:
         """Wraps a scenario of the compiled module. To create a scenario, use `load`, `parse` or `of`."""
         self.core = core
         self.objects = Objects(objects or {})  # of a script, by the names that the scenario has for them
+        self._is_code_allowed = True  # whoever has read `core` has asked
 
     @classmethod
     @brief_errors
@@ -52,7 +53,7 @@ class Scenario:
         if isinstance(given, Mapping):
             objects = Objects()
             written = objects.put({**given, **settings})
-            return cls(_core.Scenario.parse(yaml_text(written), "dict"), objects)
+            return cls._of_read(_core.Scenario.parse(yaml_text(written), "dict"), objects)
         if isinstance(given, Scenario):
             return given.copy().update(settings) if settings else given.copy()
         return cls.load(given, settings)
@@ -74,13 +75,40 @@ class Scenario:
             raise _core.ScenarioError(_core.Diagnostic(code, given, reason="there is no such file", hint=hint))
         objects = Objects({})
         changes = _to_overrides(overrides or {}, objects)
-        return cls(relocation.load(_core, given if found == Path(given) else str(found), changes), objects)
+        return cls._of_read(relocation.load(_core, given if found == Path(given) else str(found), changes), objects)
 
     @classmethod
     @brief_errors
     def parse(cls, text: str, source: str = "text") -> Scenario:
         """Reads a YAML string. Error messages use `source` as the file name."""
-        return cls(_core.Scenario.parse(text, source))
+        return cls._of_read(_core.Scenario.parse(text, source))
+
+    @classmethod
+    def _of_read(cls, core: _core.Scenario, objects: Mapping[str, Any] | None = None) -> Scenario:
+        scenario = cls(core, objects)
+        scenario._is_code_allowed = False
+        return scenario
+
+    @classmethod
+    def _to_run(cls, given: ScenarioLike, devices: Mapping[str, Any] | None = None) -> Scenario:
+        """Returns what `of` does, for a function that simulates it. Raises ScenarioError for code that is not allowed."""
+        scenario = cls.of(given, devices)
+        if not scenario._is_code_allowed:
+            stored_code.refuse_foreign(scenario.core, "use il.Scenario.load(FILE).allow_code()")
+        return scenario.allow_code()
+
+    def allow_code(self) -> Scenario:
+        """Allows the plug-ins, chaincode and Caliper modules that came with someone else's result, and returns self.
+
+        Without this call, `run` and the other functions that simulate raise ScenarioError for such code.
+        """
+        self._is_code_allowed = True
+        return self
+
+    def _derive(self, core: _core.Scenario, objects: Mapping[str, Any]) -> Scenario:
+        derived = Scenario(core, objects)
+        derived._is_code_allowed = self._is_code_allowed
+        return derived
 
     @brief_errors
     def set(self, key: str, value: Any) -> Scenario:
@@ -120,11 +148,11 @@ class Scenario:
         """Returns a new scenario without the sweep, in which the given keys have the given values."""
         objects = Objects(self.objects)
         texts = {key: yaml_text(objects.put(value, key)) for key, value in values.items()}
-        return Scenario(self.core.at_point(texts), objects)
+        return self._derive(self.core.at_point(texts), objects)
 
     def copy(self) -> Scenario:
         """Returns an independent copy of the scenario."""
-        return Scenario(copy.copy(self.core), self.objects)
+        return self._derive(copy.copy(self.core), self.objects)
 
     @property
     def name(self) -> str:
@@ -178,12 +206,14 @@ class Scenario:
     def to_yaml(self) -> str:
         """Returns the whole scenario as canonical YAML, with all defaults filled in.
 
-        A sweep leaves out the defaults that depend on a swept key, so the text has the same points.
+        A sweep leaves out the defaults that depend on a swept key, so the text has the same points. Of a password, the
+        text has only the length and a salted hash.
         """
         return self.core.to_yaml()
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return (Scenario.parse, (self.to_yaml(), self.name), {"objects": self.objects})
+        state = {"objects": self.objects, "_is_code_allowed": self._is_code_allowed}
+        return (Scenario.parse, (self.to_yaml(), self.name), state)
 
     def __repr__(self) -> str:
         return f"<iotledger.Scenario {self.name!r}>"

@@ -28,7 +28,7 @@ from .._parts.world import Controls
 from .._evaluation import conditions
 from .._results.merge import TABLES
 from .._results.result import Result
-from .._store import cpp_results, deletions, folders, manifest, profile_facts, trace_files
+from .._store import cpp_results, deletions, folders, manifest, own_files, profile_facts, trace_files
 from .._store.deletions import Loss, Reason
 from .._store.inputs import Inputs, add_modules, leave_out_present
 from . import run_warnings, speedups
@@ -79,7 +79,7 @@ def run(scenario: ScenarioLike, run: int = 1,
         OSError: `out` is not writable, contains other results, or contains other files with the names of results.
         Exception: Any exception from your own code, with a note that names the node and the simulated time.
     """
-    scenario = Scenario.of(scenario, devices)
+    scenario = Scenario._to_run(scenario, devices)
     if precision is not None:
         scenario.set("precision", precision)
     if "precision" in scenario.core.written and read_heading(scenario.to_yaml()).precision:
@@ -126,7 +126,7 @@ class Simulation(Controls):
                  pcap: bool | str | Iterable[str] = False, netanim: bool = False, messages: bool = False,
                  export_blocks: bool = False, replace: bool = False, *, devices: Mapping[str, Any] | None = None):
         """Sets up the run at time 0. The arguments and exceptions are those of `run`."""
-        scenario = Scenario.of(scenario, devices)
+        scenario = Scenario._to_run(scenario, devices)
         if run < 1:
             raise ValueError(f"run: expected a whole number from 1, got '{run}'")
         traces = Traces.chosen(scenario.core, pcap, netanim, messages, export_blocks)
@@ -214,7 +214,9 @@ class Simulation(Controls):
             if not self._is_announced and folders.identify_runs([self._folder]) - {manifest.identify(facts)}:
                 deletions.announce(self._named, [Loss(Reason.OTHER_COURSE)])  # only the run could tell
             Inputs().remove_older(self._folder)
+            copies = [path.relative_to(self._part) for path in (self._part / "inputs").rglob("*")]
             _replace(self._folder, self._part, facts)
+            own_files.mark(*(self._folder / name for name in (*copies, manifest.NAME)))
         finally:
             self.close()
         result = Result(self._named if self._named.absolute() == self._folder else self._folder)

@@ -95,7 +95,7 @@ def sweep(
     """
     if cores is not None and cores < 1:
         raise ValueError(f"cores: expected a whole number from 1, got '{cores}'")
-    scenario = Scenario.of(scenario, devices)
+    scenario = Scenario._to_run(scenario, devices)
     if axes is not None:
         lists = {key: _listed(values) for key, values in axes.items()}
         scenario.set("sweep", {**lists, "repetitions": scenario.repetitions})

@@ -35,8 +35,8 @@ from .._base.text import noun
 from .._base.traces import Traces
 from .._evaluation import availability, conditions
 from .._results import merge
-from .._store import (chart_files, cpp_results, deletions, folders, former_defaults, growth, manifest, profile_facts,
-                      trace_files)
+from .._store import (chart_files, cpp_results, deletions, folders, former_defaults, growth, manifest, own_files,
+                      profile_facts, trace_files)
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors, losses, releases
 from .fork_server import SERVERS
@@ -243,6 +243,7 @@ def publish(plan: Plan, answer: Callable[..., None] | None) -> Tables:
     try:
         if plan.keep and any(is_done(task, contents=False) for task in plan.tasks):  # `precision` has added runs
             merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
+            own_files.mark(plan.out / "scenario.yaml")
         tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
         merge.withdraw_unfinished(plan.out)
         return tables
@@ -294,6 +295,8 @@ def begin(plan: Plan, replace: bool, changed: folders.Pairs | None = None) -> li
     if waiting:
         _withdraw_merged(plan.out)
         merge.write_text(path, plan.scenario_yaml)
+    if waiting or not is_same:
+        own_files.mark(path)
     if has_traces:
         kept = folders.identify_runs(Path(task.folder) for task in set(plan.tasks).difference(waiting))
         trace_files.remove(plan.out, kept, keep_unmarked=bool(earlier) and earlier <= kept)
@@ -359,6 +362,7 @@ def lay_out(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         folder = plan.out / point.folder
         folder.mkdir(exist_ok=True)
         merge.write_text(folder / "scenario.yaml", point.yaml)
+        own_files.mark(folder / "scenario.yaml")
     folders.remove_points(plan.out, planned)
     missing = [task for task in plan.tasks if not is_done(task)]
     if plan.keep:

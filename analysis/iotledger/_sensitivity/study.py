@@ -431,7 +431,7 @@ def sensitivity(
         SweepError: A run of the unmodified scenario failed.
     """
     study = Study(
-        Scenario.of(scenario, devices),
+        Scenario._to_run(scenario, devices),
         [figure] if isinstance(figure, str) else list(figure or ()),
         _wishes(vary),
         with_defaults,

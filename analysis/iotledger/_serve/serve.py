@@ -138,6 +138,7 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
     has_ports = {"mqtt": outline.serve.has_mqtt_ports, "fabric": outline.serve.has_fabric_ports}
     if wishes.broker:
         point.set("serve.realBroker", "true", "--broker")
+        point.require_passwords()
     elif outline.serve.has_real_broker:
         raise ValueError("--broker: expected HOST:PORT, as the scenario has serve.realBroker")
     for protocol, is_there in (

@@ -38,7 +38,7 @@ from typing import Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 import yaml
 
 from .._base.files import replacing
-from . import manifest, mentions, modules, programs, workspaces
+from . import manifest, mentions, modules, own_files, programs, workspaces
 from .mentions import MARK, Kind, Mention, Place
 
 FOLDER = "inputs"
@@ -197,6 +197,7 @@ class Inputs:
         """Makes the copies that a result folder lacks."""
         sources = {name: source for file in self._all() for name, source in file.copies.items()}
         copied = [name for name, source in sources.items() if _copy(source, folder / name)]
+        own_files.mark(*(folder / name for name in sources))
         copied += self.note_origins(folder, folder)
         _note_copies(folder, [name for name in copied if name != RECORDING])
         for name, text in self.modules.items():
@@ -215,6 +216,7 @@ class Inputs:
                 note = workspaces.describe_origin(file.source, file.workspace_files, copy)
                 names.append(f"{file.stored}/{workspaces.ORIGIN}")
                 _write(folder / names[-1], note)
+                own_files.mark(folder / names[-1])
         return names
 
     def check_place(self, folder: Path) -> None:
@@ -449,6 +451,7 @@ def _add_module(name: str, text: bytes, roots: Roots) -> None:
         if not target.is_file() or target.read_bytes() != text:
             _write(target, text)
             _note_copies(Path(copies).parents[1], [f"{FOLDER}/{Path(copies).name}/{name}"])
+        own_files.mark(target)
 
 
 def _write(target: Path, text: bytes) -> None:

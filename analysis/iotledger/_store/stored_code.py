@@ -4,7 +4,8 @@
 """Finds the code that a result would have a run execute, and whether it is the user's own.
 
 Someone else may have made the result. So its digests prove nothing, and a file counts as the user's
-own only outside all results. Nothing here executes or imports the code.
+own only outside all results, or if the user's own run has written it there.
+Nothing here executes or imports the code.
 """
 
 from __future__ import annotations
@@ -15,9 +16,11 @@ import os
 import re
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Iterable, Iterator
+from typing import Any, Iterable, Iterator
 
-from . import cpp_results, inputs, manifest, mentions, modules, workspaces
+from .._base.points import expand
+from .._base.scenario_error import ScenarioError
+from . import cpp_results, inputs, manifest, mentions, modules, own_files, workspaces
 from .folders import POINTS
 from .mentions import Kind
 
@@ -45,12 +48,57 @@ class Code:
     companions: tuple[Path, ...] = ()  # the other files of the result that it may load
 
 
-def find(scenario_yamls: Iterable[str], plug_ins: Iterable[str], result: Path | None) -> list[Code]:
+def find(scenario: Any, source: Path | None = None) -> list[Code]:
     """Return the code that is stored in any result, and all code that a result's scenario names.
 
-    @param scenario_yamls resolved
-    @param plug_ins the names of further ones
-    @param result the one that the scenarios come from, if any
+    Args:
+        scenario: A `_core.Scenario` or a `_core.PartialScenario`.
+        source: The file that it was read from, or the folder of its result, if that is known.
+    """
+    text = scenario.to_yaml()
+    naming = _list_naming_files(scenario, text)
+    result = source and find_result(source, source if source.is_dir() else None)
+    of_results = {file: holder for file in naming if (holder := find_result(file, None))}
+    result = result or next(iter(of_results.values()), None)
+    points = expand(scenario) if result and getattr(scenario, "axes", None) else []
+    texts = [point.yaml for point in points] or [text]
+    plug_ins = [use[1] for point in points or [scenario] for use in point.own_parts]
+    is_named_by_user = bool(of_results) and all(map(own_files.is_marked, of_results))
+    return _find_named(texts, plug_ins, result, is_named_by_user)
+
+
+def refuse_foreign(scenario: Any, remedy: str, source: Path | None = None) -> None:
+    """Raise ScenarioError if `find` returns code that is not the user's own."""
+    for code in find(scenario, source):
+        if not code.is_own:
+            raise ScenarioError(
+                f"{code.name!r} came with a result and was not executed; read it, and {remedy}"
+            )
+
+
+def _list_naming_files(scenario: Any, scenario_yaml: str) -> list[Path]:
+    """Return the scenario files that name code. They may be included ones."""
+    names = {use[3][0] for use in scenario.own_parts}
+    for mention in mentions.find(scenario_yaml):
+        if mention.kind in (Kind.CODE, Kind.PROGRAM, Kind.WORKSPACE):
+            is_swept = mention.place[0] == "sweep"
+            names.add(scenario.place("sweep" if is_swept else mention.key)[0])
+    return [Path(name) for name in sorted(names) if os.path.isfile(name)]
+
+
+def _find_named(
+    scenario_yamls: Iterable[str],
+    plug_ins: Iterable[str],
+    result: Path | None,
+    is_named_by_user: bool,
+) -> list[Code]:
+    """Return what `find` does.
+
+    Args:
+        scenario_yamls: The resolved scenarios.
+        plug_ins: The names of further plug-ins.
+        result: The one that the scenarios come from, if any.
+        is_named_by_user: Whether the user's own run has written these scenarios.
     """
     names = set(plug_ins)
     files = set()  # the kind, the path, and the folder from which it loads more
@@ -68,7 +116,7 @@ def find(scenario_yamls: Iterable[str], plug_ins: Iterable[str], result: Path | 
         if module := modules.locate(name):
             files.add((Kind.CODE, module.path.absolute(), module.root.absolute()))
         elif result:
-            found.append(Code(Kind.CODE, name, is_own=False))
+            found.append(Code(Kind.CODE, name, is_own=is_named_by_user))
     if names and result and Path.cwd().is_relative_to(result.resolve()):  # `import` looks here too
         files.update((Kind.CODE, file, file) for file in Path.cwd().glob("*.py"))
     for kind, path, root in files:
@@ -76,7 +124,8 @@ def find(scenario_yamls: Iterable[str], plug_ins: Iterable[str], result: Path | 
             found.append(_describe_copy(kind, path, root, holder))
         elif result:
             is_installed = kind is Kind.CODE and not modules.is_users(str(path))
-            found.append(Code(kind, str(path), _is_own(path, result) and not is_installed))
+            is_own = is_named_by_user or (_is_own(path, result) and not is_installed)
+            found.append(Code(kind, str(path), is_own))
     return sorted(found, key=lambda code: code.name)
 
 
@@ -118,6 +167,11 @@ def _describe_copy(kind: Kind, path: Path, root: Path, result: Path) -> Code:
     part = inputs.PART.match(f"{os.path.relpath(root, result)}/")
     top = result / part[0] if part else root
     files = {file for file in (path, *top.rglob("*")) if file.is_symlink() or not file.is_dir()}
+    if part:
+        is_written_by_user = all(map(own_files.is_marked, files))
+    else:  # the results were written next to the sources
+        records = ("scenario.yaml", manifest.NAME)
+        is_written_by_user = any(own_files.is_marked(result / name) for name in records)
     is_own = False
     with contextlib.suppress(OSError, ValueError, LookupError, TypeError):  # it has no original
         if kind is Kind.MODULE:
@@ -127,7 +181,7 @@ def _describe_copy(kind: Kind, path: Path, root: Path, result: Path) -> Code:
             is_own = _are_copies(files, root, root.resolve() / note["origin"], result)
         else:
             is_own = _are_copies(files, path, _find_origin(path, result), result)
-    return Code(kind, str(path), is_own, tuple(sorted(files - {path})))
+    return Code(kind, str(path), is_own or is_written_by_user, tuple(sorted(files - {path})))
 
 
 def _find_origin(copy: Path, result: Path) -> Path:

@@ -13,7 +13,7 @@ import pandas as pd
 from .._base.caller import brief_errors
 from .._results.result import Result
 from .._runs.scenario import Scenario, ScenarioLike
-from .._store import manifest, trace_files
+from .._store import manifest, stored_code, trace_files
 from .._subjects.tables import Tables
 from . import faults, page, picture, repeat, rows, spans, terminal, trace_events
 from .story import Story
@@ -120,6 +120,7 @@ def trace(
     point: int | None = None,
     run: int | None = None,
     scenario: ScenarioLike | None = None,
+    allow_code: bool = False,
 ) -> CriticalPath:
     """Repeats one run of a result, and returns the critical path of one transaction, message or
     operation.
@@ -136,14 +137,19 @@ def trace(
         run: Take the slowest row of this repetition only.
         scenario: The scenario that was run. Pass it only if it contains functions or classes
             defined in your script, because these are not saved with the result.
+        allow_code: Whether to execute the code that came with someone else's result.
 
     Raises:
         FileNotFoundError: The folder has no result.
+        ScenarioError: The result has code that is not yours, and `allow_code` is not set.
         ValueError: There is no such row, the row has no latency, the repeated run does not
             reproduce it, or too many simulation events occur during the operation to trace it.
     """
     result = result if isinstance(result, Result) else Result(result)
-    return follow(*select(result, id, table, point, run, scenario))
+    tables, row, folder, repeated = select(result, id, table, point, run, scenario)
+    if not allow_code:
+        stored_code.refuse_foreign(repeated.core, "pass allow_code=True", result.folder)
+    return follow(tables, row, folder, repeated)
 
 
 def select(
