@@ -200,7 +200,7 @@ def test_a_result_is_the_users_own_until_it_is_changed_or_moved(simulate):
     MARK.unlink()
     decline("trace", "moved")
     Path("moved").rename("mine")
-    edit("mine/inputs/code/plant.py", "return None", "return")
+    Path("mine/inputs/code/added.py").touch()
     decline("trace", "mine")
 
 
@@ -212,7 +212,7 @@ def test_sources_next_to_the_users_results_are_the_users_own():
 
 
 def test_an_installed_function_that_the_users_result_names_is_not_asked_about():
-    Path("own.yaml").write_text("check: 'builtins:print'\ntraffic: { duration: 2s }\n")
+    Path("own.yaml").write_text("check: 'builtins:print'\ntraffic: { duration: 2s, publishers: { count: 1 } }\n")
     il.sweep("own.yaml", out="mine")
 
     assert call("check", "mine/scenario.yaml", stream=io.TextIOWrapper)[0] == 0

@@ -243,7 +243,9 @@ def publish(plan: Plan, answer: Callable[..., None] | None) -> Tables:
     try:
         if plan.keep and any(is_done(task, contents=False) for task in plan.tasks):  # `precision` has added runs
             merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
-            own_files.mark(plan.out / "scenario.yaml")
+        for folder in (plan.out, *(plan.out / point.folder for point in plan.points)):
+            own_files.mark(folder / "scenario.yaml")
+        plan.inputs.mark(plan.out)
         tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
         merge.withdraw_unfinished(plan.out)
         return tables
@@ -295,8 +297,6 @@ def begin(plan: Plan, replace: bool, changed: folders.Pairs | None = None) -> li
     if waiting:
         _withdraw_merged(plan.out)
         merge.write_text(path, plan.scenario_yaml)
-    if waiting or not is_same:
-        own_files.mark(path)
     if has_traces:
         kept = folders.identify_runs(Path(task.folder) for task in set(plan.tasks).difference(waiting))
         trace_files.remove(plan.out, kept, keep_unmarked=bool(earlier) and earlier <= kept)
@@ -362,7 +362,6 @@ def lay_out(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         folder = plan.out / point.folder
         folder.mkdir(exist_ok=True)
         merge.write_text(folder / "scenario.yaml", point.yaml)
-        own_files.mark(folder / "scenario.yaml")
     folders.remove_points(plan.out, planned)
     missing = [task for task in plan.tasks if not is_done(task)]
     if plan.keep:

@@ -197,11 +197,14 @@ class Inputs:
         """Makes the copies that a result folder lacks."""
         sources = {name: source for file in self._all() for name, source in file.copies.items()}
         copied = [name for name, source in sources.items() if _copy(source, folder / name)]
-        own_files.mark(*(folder / name for name in sources))
         copied += self.note_origins(folder, folder)
         _note_copies(folder, [name for name in copied if name != RECORDING])
         for name, text in self.modules.items():
             _add_module(name, text, self.roots(folder))
+
+    def mark(self, folder: Path) -> None:
+        """Marks the copies in a result folder as the user's own, once its runs have finished."""
+        own_files.mark(*(folder / name for file in self._all() for name in file.copies))
 
     def note_origins(self, folder: Path, result: Path) -> list[str]:
         """Writes into each copy of a workspace where its original is, and returns these files.
