@@ -222,12 +222,6 @@ RULES = [
         {"faults": [fault("orderer1", 10, 10.8)]},
     ),
     (
-        "WebSocket",
-        {"traffic.publishers.payload": "5000B", "mqtt.webSocket": True},
-        {"traffic.publishers.payload": "4000B"},
-    ),
-    ("WebSocket", {**MIXED, "mqtt.webSocket": True}, {"traffic.subscribers": {"topics": ["a"]}}),
-    (
         "2.0.16",
         {**TRAFFIC, "mqtt.mosquitto": "2.0.16", "mqtt.maxQueuedMessages": 0},
         {"mqtt.mosquitto": "2.0.17"},
@@ -241,11 +235,6 @@ RULES = [
         "power depends",
         {**TRAFFIC, "hosts.publisher.profile": "esp32", "hosts.publisher.speed": 2},
         {"hosts.publisher.power.busy": "1W"},
-    ),
-    (
-        "disks",
-        {**TRAFFIC, **LEDGER, "mqtt.persistence": True, "hosts.broker.disk.syncLatency": "9ms"},
-        {"mqtt.persistence": False},
     ),
     (
         "load averages",

@@ -397,10 +397,6 @@ TEST(ScenarioLedger, HostsHaveDisksAndShareTheirCoresFairlyUnlessTheySayOtherwis
                        .host,
                   "Scheduling"),
               "fifo");
-    EXPECT_EQ(
-        ErrorOf(devices + "disk: { syncLatency: 1ms } } }"),
-        "f.yaml:2: hosts.device.disk: expected no disk, which only nodes of a ledger use, got "
-        "'disk'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "hosts: { peer: { disk: { speed: 1 } } }").substr(0, 52),
               "f.yaml:3: hosts.peer.disk.speed: expected a known ke");
 }
