@@ -10,8 +10,8 @@ seed: 1
 network: { transport: tls, link: { rate: 100Mbps, delay: 1ms } }
 
 hosts:                                   # the devices are Raspberry Pi 4 boards, as in the authors' sample
-  application: { profile: raspberry-pi-4, cores: 4, speed: 1 } # speed 1: Fabric's client has the costs of a server's
-  provider: { profile: raspberry-pi-4, cores: 4, speed: 1 }
+  application: { profile: raspberry-pi-4, cores: 4 }
+  provider: { profile: raspberry-pi-4, cores: 4 }
 
 storage:
   objects: { nodes: 1 }

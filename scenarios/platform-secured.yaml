@@ -12,9 +12,9 @@ network:
   links:
     - { nodes: [peer*, orderer*, client*, provider*], rate: 1Gbps, delay: 1ms }
 
-hosts:                                      # speed 1: Fabric's client has the costs of a server's
-  application: { profile: esp32, cores: 1, speed: 1 } # the sensors
-  gateway: { profile: raspberry-pi-4, cores: 4, speed: 1 }
+hosts:
+  application: { profile: esp32, cores: 1 } # the sensors
+  gateway: { profile: raspberry-pi-4, cores: 4 }
 
 fabric: { BatchTimeout: 500ms }
 

@@ -16,7 +16,7 @@ crypto:
   rsaBits: 2048
 
 hosts:
-  device: { profile: raspberry-pi-4, cores: 4, speed: 1 } # speed 1: Fabric's client has the costs of a server's
+  device: { profile: raspberry-pi-4, cores: 4 }
   broker: { profile: x86-server, cores: 4 }
 
 keyVerification:

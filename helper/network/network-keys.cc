@@ -628,6 +628,9 @@ NodeGroupRow::Describe()
         Column("arrival_rate", &Row::arrivalRate, "1/s",
             "Long-run rate of each node's arrivals, with the pauses between bursts. Empty if it is "
             "unknown."),
+        Column("board_assumed", &Row::isBoardAssumed, "",
+            "1 if the nodes have the CPU times of host_profile because the scenario gives their "
+            "host neither a profile nor a speed, and they are devices. Otherwise 0."),
     });
     // clang-format on
     return table;

@@ -32,7 +32,7 @@ struct NodeGroupRow
     std::string gateway;
     std::string_view host;
     std::string_view hostProfile;
-    bool isBoardAssumed{false};
+    uint64_t isBoardAssumed{0};
     uint64_t cores{0};
     std::optional<double> speed;
     uint64_t isShared{0};

@@ -66,6 +66,7 @@ SetHostCells(NodeGroupRow& row, const NodeDescription& group)
 {
     row.host = group.host->name;
     row.hostProfile = WithoutFolder(group.host->profile);
+    row.isBoardAssumed = group.host->isAssumed;
     row.cores = group.host->cores;
     row.speed = group.host->speed;
     row.isShared = group.host->shared;

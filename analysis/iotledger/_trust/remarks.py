@@ -113,6 +113,17 @@ def of_lost_subscriptions(keys: Sequence[str]) -> Remark:
     return Remark(UNKNOWN, 0.0, [*versions, f"{lead}; {remedy}."])
 
 
+def of_boards(hosts: Sequence[str], profile: str) -> Remark:
+    """Return the remark about the entries of `hosts` whose board the user has not chosen."""
+    names = [shortened(host, ranges.MOST_LETTERS) for host in hosts]
+    key = f"hosts.{names[0] if len(names) == 1 else 'NAME'}.profile"
+    versions = [
+        f"The board of {_some(names, MOST_NAMED)} is assumed to be a {profile}; see {key}.",
+        f"{key} is assumed ({profile}).",
+    ]
+    return Remark(MAY_CHANGE, 1.0, versions)
+
+
 def of_windows(windows: Sequence[Window]) -> list[Remark]:
     """Return a remark about each in-flight limit that was reached."""
     return [_of_window(window, is_alone=len(windows) == 1) for window in windows]

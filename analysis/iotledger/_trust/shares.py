@@ -153,6 +153,40 @@ class Shares:
         return max(found, key=lambda assumed: assumed[1]) if found else None
 
     @property
+    def assumed_boards(self) -> list[Node]:
+        """The nodes whose board the user has not chosen, although the figure depends on it."""
+        return [
+            node
+            for node in self._nodes
+            if node.get("board_assumed") == 1 and self._depends_on_board(node["role"])
+        ]
+
+    def _depends_on_board(self, role: str) -> bool:
+        if self.focus.kind in (BATTERY, ENERGY):
+            roles, parts = self._energies
+            return role in roles and parts.get("busy", 0.0) >= REAL
+        if self.of(Use(HOST, "", "", None, [role])) >= REAL:
+            return True
+        # Cryptography counts whatever its share: a microcontroller needs 1,000 times as long. A
+        # publisher's handshake precedes its messages.
+        if self._flow:
+            is_on_path = self._table != "telemetry" and role in self._roles
+        else:
+            is_on_path = self.focus.kind == TIME
+        return is_on_path and role in self._computing_roles
+
+    @cached_property
+    def _computing_roles(self) -> set[str]:
+        """The roles that a profile has charged for more than their sockets."""
+        if "charges" not in self._tables:
+            return set()
+        roles: set[str] = set()
+        for rows in self._tables.pieces("charges", ["role", "operation"]):
+            own = self._at_point(rows)
+            roles.update(own.loc[~own["operation"].str.startswith("socket"), "role"])
+        return roles
+
+    @property
     def includes_handshakes(self) -> bool:
         """Whether the figure is of authentications, each of which can be a TLS handshake."""
         return self._table == "authentications"

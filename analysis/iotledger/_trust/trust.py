@@ -170,6 +170,9 @@ def _remarks(
     """Yield the name of each assumption that makes up a real share of a figure, with its remark."""
     if delay := shares.assumed_delay:
         yield "delay", remarks.of_delay(*delay)
+    if boards := shares.assumed_boards:
+        hosts = list(dict.fromkeys(node["host"] for node in boards))
+        yield "boards", remarks.of_boards(hosts, boards[0]["host_profile"])
     if shares.includes_handshakes:
         for party, profile in costs.list_borrowed_remainders(tables):
             yield f"remainder of {party}", remarks.describe_borrowed_remainder(party, profile)

@@ -35,6 +35,7 @@ class Design:
         generator = random.Random(f"{self.seed} {self.family.name} design")
         return {
             "seed": generator.randrange(1, 2**31),
+            "crypto.profile": "x86-server",  # the devices must not be the limit
             "network.fidelity": generator.choice(["message", "message", "packet"]),
             **self.family.make(generator, load),
         }

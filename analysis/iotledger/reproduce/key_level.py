@@ -63,6 +63,7 @@ def make_scenario() -> dict[str, Any]:
     return {
         "name": "key-level",
         "network": {"fidelity": "message", "transport": "tls"},
+        "crypto": {"profile": "x86-server"},  # the clients ran on the network's server
         "fabric": {
             "version": "3.1",
             "organizations": 2,

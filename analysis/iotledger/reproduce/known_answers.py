@@ -16,7 +16,11 @@ import numpy as np
 MEAN, P95 = "mean latency", "p95 latency"
 SERVICE = 0.020  # [s] for which the broker works on a message
 PATH = 0.00502  # [s] of the default links from a publisher to the subscriber
-MESSAGE_LEVEL = {"network.fidelity": "message", "crypto.execution": "modelled"}
+MESSAGE_LEVEL = {
+    "network.fidelity": "message",
+    "crypto.execution": "modelled",
+    "crypto.profile": "x86-server",  # the formulas leave out the time of the devices
+}
 SLOW_BROKER = {"mqtt": {"packetCost": "19.98ms", "keepAlive": "0s"}}  # sending takes the rest
 
 

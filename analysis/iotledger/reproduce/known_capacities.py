@@ -89,6 +89,7 @@ def _draw_one(
     scenario = {
         "seed": generator.randrange(1, 2**31),
         "crypto.execution": "modelled",
+        "crypto.profile": "x86-server",  # the devices must not be the limit
         "network.fidelity": generator.choice(["message", "message", "packet"]),
         **family.make(generator, load),
     }

@@ -67,6 +67,7 @@ def make_scenario(fabric: dict[str, Any], **sections: Any) -> dict[str, Any]:
     return {
         "name": "private-data",
         "network": NETWORK,
+        "crypto": {"profile": "x86-server"},  # the clients ran on the network's server
         **sections,
         "fabric": {
             "version": "3.1",

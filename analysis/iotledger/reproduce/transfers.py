@@ -45,6 +45,7 @@ def make_scenario(point: Mapping[str, Any]) -> dict[str, Any]:
             {"nodes": client, "rate": f"{point['rate_mbps']}Mbps", "delay": delay},
             {"nodes": other, "rate": "10Gbps", "delay": "0s"},
         ],
+        "crypto.profile": "x86-server",  # both ends ran on a server
         "mqtt": {"protocolVersion": 4, "keepAlive": "0s"},
         "traffic.duration": f"{point['messages'] * interval}ms",
         "traffic.publishers": {
