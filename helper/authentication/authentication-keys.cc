@@ -371,8 +371,8 @@ SchemeOperationRow::Describe()
         Column("count", &Row::count, "", "How often the step does it."),
         Column("time_s", &Row::time, "s", "Sum of their median times, at the host's speed."),
         Column("origin", &Row::origin, "",
-            "Where the cost comes from: measured, published or estimated for the profile, or given "
-            "by the scenario."),
+            "Where the cost comes from: measured, published or estimated for the profile, user for "
+            "a row that you wrote into it, or given by the scenario."),
         Column("profile", &Row::profile, "", "Name of the host's profile."),
         Column("library", &Row::library, "",
             "For a public-key operation, the library whose cost the profile has. Empty for other "

@@ -224,7 +224,7 @@ ComputationRow::Describe()
             "The operation as the program named it, such as sha-256(1KB). Empty for plain times."),
         Column("origin", &Row::origin, "",
             "Where its cost comes from: measured, published or estimated (as the profile states), "
-            "or given (by the scenario or the program)."),
+            "user (a row that you wrote into a profile), or given (by the scenario or the program)."),
         Column("count", &Row::count, "", "How often it was computed."),
         Column("mean_s", &Row::mean, "s", "Its mean CPU time on a core of speed 1."),
     });

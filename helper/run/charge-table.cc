@@ -181,7 +181,7 @@ ChargeTable::GetWarnings() const
             {},
             "hosts." + host + ".profile",
             reason,
-            "measure them with 'openssl speed', and run 'calibrate --speed' again"));
+            "measure them with 'openssl speed', and run 'calibrate --speed' again with --replace"));
     }
     return warnings;
 }

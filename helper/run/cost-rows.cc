@@ -122,7 +122,8 @@ ChargeRow::Describe()
             "If the cost is unknown for the profile's machine, where the charged time comes from, "
             "such as: taken from raspberry-pi-4. Otherwise empty."),
         Column("origin", &Row::origin, "",
-            "Where the cost comes from: measured, published or estimated. It is missing if the "
+            "Where the cost comes from: measured, published, estimated, or user for a row that "
+            "you wrote into a profile. It is missing if the "
             "profile lacks this remainder, so that no time was charged."),
     });
     return table;

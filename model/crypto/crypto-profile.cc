@@ -71,8 +71,17 @@ ReadOrigin(const ProfileValue& row)
         samples->GetNumber(1e12);
         return isEstimated ? CostOrigin::ESTIMATED : CostOrigin::MEASURED;
     }
-    row.Get("source").GetText();
-    return isEstimated ? CostOrigin::ESTIMATED : CostOrigin::PUBLISHED;
+    const auto source = row.Get("source").GetText();
+    if (isEstimated)
+    {
+        return CostOrigin::ESTIMATED;
+    }
+    if (row.IsShipped())
+    {
+        return CostOrigin::PUBLISHED;
+    }
+    // `calibrate --speed` writes this source.
+    return source.starts_with("openssl speed, line") ? CostOrigin::MEASURED : CostOrigin::USER;
 }
 
 } // namespace
@@ -251,6 +260,8 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
             rows.RefuseName("an operation such as rsa-keygen");
         }
     }
+    const bool isShippedMachine =
+        root.Find("measured").value_or(root.Get("description")).IsShipped();
     const auto allRows = std::make_shared<Rows>();
     m_rows = allRows;
     m_maxRsaBits = UINT32_MAX;
@@ -278,6 +289,10 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
         for (auto& row : rows)
         {
             row.origin = lender ? CostOrigin::ESTIMATED : row.origin; // they are another machine's
+            if (row.origin == CostOrigin::MEASURED && isShippedMachine && !value.IsShipped())
+            {
+                row.origin = CostOrigin::USER; // not on the machine that the profile describes
+            }
             row.library = row.library.empty() ? library : row.library;
         }
     }

@@ -90,9 +90,10 @@ enum class CryptoOperation
 enum class CostOrigin
 {
     MEASURED,  //!< on the profile's machine
-    PUBLISHED, //!< by the source that the profile names
+    PUBLISHED, //!< by the source that a shipped profile names
     ESTIMATED, //!< scaled or derived from another figure
     GIVEN,     //!< by the user, in place of a profile
+    USER,      //!< written by the user into a profile
 };
 
 /// @return the name of @p operation in profile files, such as rsa-keygen. @ingroup iot-ledger
@@ -236,7 +237,7 @@ class ChargedOperations
  * from: `samples` if it was measured on this machine, `source` if it was not, with
  * `estimated: true` if the figure is scaled or derived rather than published, or
  * `estimated: intercept` if that is so of the intercept only. A row's `library` overrides the
- * profile's.
+ * profile's. Only the rows of shipped profiles count as published.
  *
  * `operations: NAME` takes the quantiles and operations of the shipped profile of that name, as
  * estimates, and whether it is a microcontroller. `extends: NAME` takes all that the file does not have from that shipped profile.

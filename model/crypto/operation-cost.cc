@@ -220,7 +220,7 @@ SuggestOperation(const std::string& unused, const std::vector<std::string>& comp
 const char*
 GetOriginName(CostOrigin origin)
 {
-    static constexpr const char* NAMES[]{"measured", "published", "estimated", "given"};
+    static constexpr const char* NAMES[]{"measured", "published", "estimated", "given", "user"};
     return NAMES[static_cast<std::size_t>(origin)];
 }
 

@@ -286,6 +286,13 @@ ProfileFile::GetCheckedRoot() const
     return {m_root, "", nullptr};
 }
 
+bool
+ProfileValue::IsShipped() const
+{
+    static const auto shipped = FindShippedProfiles().lexically_normal();
+    return std::filesystem::path(value.location.file).lexically_normal().parent_path() == shipped;
+}
+
 const std::string&
 ProfileValue::GetName() const
 {

@@ -99,6 +99,9 @@ struct ProfileValue
 
     const std::string& GetName() const; //!< @return the last of these keys, of a value in a map
 
+    /// @return whether it stands in a shipped profile, which a user's profile may extend.
+    bool IsShipped() const;
+
     [[noreturn]] void Refuse(const std::string& expected) const;
     [[noreturn]] void RefuseName(const std::string& expected) const; //!< of a value in a map
 

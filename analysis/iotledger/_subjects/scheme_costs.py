@@ -39,6 +39,7 @@ ORIGINS = {
     "measured": "measured",
     "published": "taken from published measurements",
     "estimated": "estimated, in whole or in part",
+    "user": "given by the user",
 }
 
 

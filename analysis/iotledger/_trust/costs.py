@@ -28,6 +28,7 @@ if TYPE_CHECKING:
 UNFINISHED = "unfinished"
 HOST = "host"  # a kind of costs in profiles.csv
 REMAINDER = "tls-"  # begins the operations of charges.csv that are the remainder of a handshake
+USER = "user"  # the origin of a row that the user wrote into a profile
 MISSING = "missing"  # the origin of such an operation that a profile lacks
 # How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is
 # said first.
@@ -64,6 +65,7 @@ class Use:
     unknown: Mapping[str, str] = field(default_factory=dict)  # see `_Point.unknown`
     is_large: bool = False  # whether `facts` has the error and range of `measured.largeMachines`
     missing: Sequence[str] = ()  # the parts of a TLS handshake's remainder that a profile lacks
+    from_user: Sequence[str] = ()  # the operations whose rows the user wrote
 
     @property
     def weight(self) -> float:
@@ -283,4 +285,5 @@ def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
             partly_estimated=sorted(partly_estimated),
             has_powers=bool(point.powers[row["host"]]),
             missing=sorted(missing),
+            from_user=sorted(point.origins[row["role"], row["host"], USER] - estimated),
         )

@@ -57,6 +57,8 @@ class Cost:
     missing: Sequence[str] = ()
     """The parts of the remainder of a TLS handshake, such as `tls-client-full`, that the run needed
     and a host profile lacks. No time was charged for them."""
+    from_user: Sequence[str] = ()
+    """The operations in use whose rows you wrote into a host profile. `basis` does not cover them."""
 
     @property
     def unknown_origins(self) -> str:
@@ -320,7 +322,10 @@ def _tell_basis(cost: Cost, measured: Mapping[str, Any] | None, error: Mapping[s
         accuracy = "its error in this figure is not known"
     else:
         accuracy = "it is not validated" if measured else "its accuracy is not known"
-    return f"was {shortened(cost.basis, len('estimated from ') + MOST_SETUP)}; {accuracy}"
+    basis = shortened(cost.basis, len("estimated from ") + MOST_SETUP)
+    if cost.from_user:
+        basis += f", except for your costs of {_some(list(cost.from_user), MOST_NAMED)}"
+    return f"was {basis}; {accuracy}"
 
 
 def _tell_error(error: Mapping[str, Any], is_brief: bool = False) -> str:

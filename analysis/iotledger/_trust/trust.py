@@ -125,6 +125,7 @@ class _Row:
             measured.get("source", ""),
             dict(sorted(entry for _, use in self.uses for entry in use.unknown.items())),
             sorted({name for _, use in self.uses for name in use.missing}),
+            sorted({name for _, use in self.uses for name in use.from_user}),
         )
 
 
@@ -225,6 +226,8 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
             here.append(f"Estimates: {', '.join(estimated)}.")
         if cost.partly_estimated:
             here.append(f"Partly estimates: {', '.join(cost.partly_estimated)}.")
+        if cost.from_user:
+            here.append(f"Given by the user: {', '.join(cost.from_user)}.")
         if cost.missing:
             here.append(f"Not measured, and so not charged: {', '.join(cost.missing)}.")
         title = capital(cost.title.removeprefix("the "))

@@ -13,10 +13,10 @@ import pandas as pd
 from .._base.heading import Heading
 from .._base.places import DIRTY
 from .._base.text import listed, noun, percent
-from .._subjects.scheme_costs import describe_origins
+from .._subjects.scheme_costs import ORIGINS, describe_origins
 from .._subjects.tables import Tables
 from .._trust import trust
-from .._trust.costs import MISSING, REMAINDER
+from .._trust.costs import MISSING, REMAINDER, USER
 from .._trust.remarks import Cost, capital
 from .answer_marks import describe_stages
 from .repetition import Repetition
@@ -123,7 +123,8 @@ def _describe_remainders(tables: Tables) -> Iterator[str]:
     missing = profiles.pop(MISSING, set())
     if profiles:
         origins = [
-            f"{origin} for {listed(sorted(profiles[origin]))}" for origin in sorted(profiles)
+            f"{ORIGINS[USER] if origin == USER else origin} for {listed(sorted(profiles[origin]))}"
+            for origin in sorted(profiles)
         ]
         yield (
             "TLS handshakes also took the time that their library needs beyond their operations, "
@@ -222,6 +223,8 @@ def _tell_cost(cost: Cost) -> str:
         sentence += f", and was extrapolated to {listed(list(cost.outside))}"
     if cost.basis.startswith("estimated") and not cost.error:
         sentence += "; it is not validated"
+    if cost.from_user:
+        sentence += f". Its costs of {listed(list(cost.from_user))} were given by the user instead"
     if cost.unknown:
         operations = listed(list(cost.unknown))
         sentence += f". Its costs of {operations} are unknown, and were {cost.unknown_origins}"
