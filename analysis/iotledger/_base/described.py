@@ -206,6 +206,7 @@ KEY_TRAITS: dict[str, dict[str, str]] = {
     "mqtt.rateLimit": {"relief": "fields"},
     "mqtt.rateLimit.publishes": {"relief": "double"},
     "mqtt.rateLimit.deliveries": {"relief": "double"},
+    "mqtt.rateLimit.storedMessages": {"relief": "double"},
     "mqtt.rateLimit.bytesIn": {"relief": "double"},
     "mqtt.rateLimit.bytesOut": {"relief": "double"},
     "mqtt.rateLimit.connects": {"relief": "double"},
