@@ -457,6 +457,11 @@ MigrateFromFormat1(Migration& migration)
     migration.Replace("mqtt.profile", "none", "mosquitto");
     KeepConnectionDefaults(migration);
     KeepHosts(migration);
+    if (migration.HasValue("authentication.transport", "udp"))
+    {
+        migration.AddKey("authentication.udp", "{}");
+        migration.AddKey("authentication.udp.fragmentMemory", "0B");
+    }
     migration.AddKey("mqtt.brokerChoice", "round-robin");
     migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");
     migration.AddKey("network.autoPackets", "false");

@@ -154,6 +154,8 @@ DescribeAuthentication()
             .OnlyWith({udp}).Needs(ownScheme).AsTimer(),
         Attribute("authentication.udp.receiveBuffer", options, "ReceiveBuffer").InBytes().Optional()
             .OnlyWith({udp}).RelievedBy(Relief::DOUBLING).Needs(ownScheme).AsLimit(),
+        Attribute("authentication.udp.fragmentMemory", options, "FragmentMemory").InBytes()
+            .Optional().OnlyWith({udp}).Needs(ownScheme).AsLimit(),
         Attribute("authentication.udp.maxDatagramSize", options, "MaxDatagramSize").InBytes()
             .Optional().OnlyWith({udp}).Needs(anyOwnScheme).AsLimit(),
         Own("authentication.tls.server", Form::TEXT, "",

@@ -7,7 +7,6 @@
 #include "party-wiring.h"
 
 #include "ns3/diagnostic-code.h"
-#include "ns3/omission-list.h"
 #include "ns3/text-format.h"
 
 #include <set>
@@ -80,7 +79,8 @@ PartyWiring::PartyWiring(std::shared_ptr<const SchemeLayout> layout,
     if (options.transport == "udp")
     {
         // A run can end while a needless retransmission arrives. A loss that matters is older.
-        const IncompleteDatagrams incomplete(options.retransmissionTimeout / 2);
+        const IncompleteDatagrams incomplete(options.retransmissionTimeout / 2,
+                                             options.fragmentMemory);
         m_udp =
             std::make_shared<UdpCarrier::Network>(UdpCarrier::Network{layout,
                                                                       std::move(flows),
@@ -154,23 +154,13 @@ PartyWiring::ReviewFragments(const std::string& key) const
         return {};
     }
     const uint64_t headers = UdpCarrier::Fragment(0, m_udp->mtu).total;
-    std::vector<Diagnostic> warnings{Diagnostic::Because(
+    return {Diagnostic::Because(
         DiagnosticCode::LOST_FRAGMENTS,
         {},
         key,
         "the run lost datagrams that IP had fragmented, and one lost fragment loses all others",
         Format("to keep the parts that arrive, as DTLS does, set it to {}B or less",
                m_udp->mtu - headers))};
-    if (m_udp->incomplete.ExceedLinuxMemory())
-    {
-        warnings.push_back(OmissionList::MakeWarning(
-            {},
-            key,
-            "Linux's limit on the memory for incomplete datagrams, which it keeps for 30 s in "
-            "4 MiB (ipfrag_high_thresh). The fragments of this run would fill it. A real receiver "
-            "then drops further fragments, so more authentications fail"));
-    }
-    return warnings;
 }
 
 } // namespace iotledger

@@ -73,6 +73,14 @@ AuthenticationOptions::GetTypeId()
                           UintegerValue(212'992),
                           MakeUintegerAccessor(&Self::receiveBuffer),
                           MakeUintegerChecker<uint32_t>(1, INT32_MAX))
+            .AddAttribute("FragmentMemory",
+                          "Memory of a node for the IP fragments of incomplete datagrams, each of "
+                          "which it keeps for 30 s [B]. While it is full, the node drops all "
+                          "fragmented datagrams. 0 means no limit. The default is Linux's 4 MiB "
+                          "(net.ipv4.ipfrag_high_thresh).",
+                          UintegerValue(4 << 20),
+                          MakeUintegerAccessor(&Self::fragmentMemory),
+                          MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxDatagramSize",
                           "Largest payload of a datagram [B]. A longer message is split into "
                           "datagrams, and the receiver keeps those that have arrived, as in DTLS "

@@ -32,6 +32,7 @@ class AuthenticationOptions : public Object
     uint32_t retransmissions{0};
     Time retransmissionJitter;
     uint32_t receiveBuffer{0};   //!< [B]
+    uint32_t fragmentMemory{0};  //!< [B]
     uint32_t maxDatagramSize{0}; //!< [B]
 };
 

@@ -16,82 +16,114 @@ namespace ns3
 namespace iotledger
 {
 
-IncompleteDatagrams::IncompleteDatagrams(Time patience)
-    : m_patience(std::move(patience))
+bool
+IncompleteDatagrams::Memory::IsFull(uint64_t size)
 {
+    constexpr uint64_t FRAGMENT = 2346; // [B] measured for fragments of 1500 B
+    while (!m_held.empty() && m_held.begin()->second.expiry <= GetNow())
+    {
+        Release(m_held.begin()->first);
+    }
+    return size > 0 && m_fragments * FRAGMENT > size;
+}
+
+uint64_t
+IncompleteDatagrams::Memory::Open()
+{
+    const Time lifetime = Seconds(30); // ipfrag_time
+    m_held[m_opened].expiry = GetNow() + lifetime;
+    return m_opened++;
 }
 
 void
-IncompleteDatagrams::Add(uint32_t node, uint32_t fragments)
+IncompleteDatagrams::Memory::Add(uint64_t datagram, uint32_t fragments)
 {
-    m_lost[node].push_back({GetNow(), fragments});
+    if (const auto held = m_held.find(datagram); held != m_held.end())
+    {
+        held->second.fragments += fragments;
+        m_fragments += fragments;
+    }
+}
+
+void
+IncompleteDatagrams::Memory::Release(uint64_t datagram)
+{
+    if (const auto held = m_held.extract(datagram))
+    {
+        m_fragments -= held.mapped().fragments;
+    }
+}
+
+IncompleteDatagrams::IncompleteDatagrams(Time patience, uint64_t memory)
+    : m_patience(std::move(patience)),
+      m_size(memory)
+{
+}
+
+bool
+IncompleteDatagrams::Receive(uint32_t node, uint32_t fragments, uint32_t lost)
+{
+    if (fragments == 1 || lost == fragments)
+    {
+        return lost == 0;
+    }
+    m_hasLost = m_hasLost || lost > 0;
+    Memory& memory = m_memory[node];
+    if (memory.IsFull(m_size))
+    {
+        return false;
+    }
+    if (lost > 0)
+    {
+        memory.Add(memory.Open(), fragments - lost);
+    }
+    return lost == 0;
 }
 
 void
 IncompleteDatagrams::AddFragment(uint32_t node, const Fragment& fragment)
 {
-    const std::tuple key(node, fragment.source, fragment.identification);
-    Datagram& datagram = m_open[key];
+    Memory& memory = m_memory[node];
+    const auto [open, isNew] = m_open.try_emplace({node, fragment.source, fragment.identification});
+    Datagram& datagram = open->second;
+    if (isNew && !memory.IsFull(m_size))
+    {
+        datagram.held = memory.Open();
+    }
     datagram.arrival = GetNow();
-    ++datagram.fragments;
     datagram.received += fragment.size;
     if (fragment.isLast)
     {
         datagram.size = fragment.offset + fragment.size;
     }
-    if (datagram.received == datagram.size)
+    const bool isComplete = datagram.received == datagram.size;
+    if (datagram.held)
     {
-        m_open.erase(key);
+        isComplete ? memory.Release(*datagram.held) : memory.Add(*datagram.held, 1);
     }
+    else if (isComplete)
+    {
+        m_refused.emplace(node, GetNow());
+    }
+    if (isComplete)
+    {
+        m_open.erase(open);
+    }
+}
+
+bool
+IncompleteDatagrams::TakeRefused(uint32_t node)
+{
+    return std::exchange(m_refused, std::nullopt) == std::pair(node, GetNow());
 }
 
 bool
 IncompleteDatagrams::IsEmpty() const
 {
-    return ListLost().empty();
-}
-
-bool
-IncompleteDatagrams::ExceedLinuxMemory() const
-{
-    constexpr uint64_t MEMORY = 4 << 20; // [B] ipfrag_high_thresh
-    constexpr uint64_t FRAGMENT = 2346;  // [B] measured for fragments of 1500 B
-    const Time lifetime = Seconds(30);   // ipfrag_time
-    for (auto& [node, datagrams] : ListLost())
-    {
-        std::sort(datagrams.begin(), datagrams.end(), [](const auto& one, const auto& other) {
-            return one.arrival < other.arrival;
-        });
-        uint64_t held = 0; // fragments
-        auto oldest = datagrams.begin();
-        for (const auto& datagram : datagrams)
-        {
-            held += datagram.fragments;
-            for (; oldest->arrival + lifetime < datagram.arrival; ++oldest)
-            {
-                held -= oldest->fragments;
-            }
-            if (held * FRAGMENT > MEMORY)
-            {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-IncompleteDatagrams::Datagrams
-IncompleteDatagrams::ListLost() const
-{
-    Datagrams lost = m_lost;
-    for (const auto& [key, datagram] : m_open)
-    {
-        if (datagram.size > 0 || datagram.arrival + m_patience < GetNow())
-        {
-            lost[std::get<0>(key)].push_back(datagram);
-        }
-    }
-    return lost;
+    const auto isLost = [this](const auto& open) {
+        return open.second.size > 0 || open.second.arrival + m_patience < GetNow();
+    };
+    return !m_hasLost && std::ranges::none_of(m_open, isLost);
 }
 
 } // namespace iotledger

@@ -184,12 +184,8 @@ UdpCarrier::SendTrain(uint32_t to, const SharedBytes& message)
         return;
     }
     const auto passage = flows.Send(m_local.id, to, train);
-    if (passage.lost > 0)
+    if (!m_network->incomplete.Receive(to, train.packets, passage.lost))
     {
-        if (passage.lost < train.packets)
-        {
-            m_network->incomplete.Add(to, train.packets - passage.lost);
-        }
         return;
     }
     // To a trace, each datagram is a connection of its own, which the address of its bytes names.
@@ -217,6 +213,10 @@ UdpCarrier::ReadSocket(Ptr<Socket> socket)
     Address source;
     while (const auto packet = socket->RecvFrom(source))
     {
+        if (m_network->incomplete.TakeRefused(m_local.id))
+        {
+            continue;
+        }
         std::vector<uint8_t> head(
             std::min<std::size_t>(packet->GetSize(), SchemeLayout::LONGEST_HEADER));
         const uint32_t copied = packet->CopyData(head.data(), static_cast<uint32_t>(head.size()));

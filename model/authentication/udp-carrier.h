@@ -37,7 +37,7 @@ namespace iotledger
  *
  * A datagram is in the node's ReceiveBuffer from its arrival until NoteRead.
  *
- * Left out: Linux's limit on the memory for incomplete datagrams, and ICMP.
+ * Left out: ICMP.
  */
 class UdpCarrier : public SchemeCarrier
 {

@@ -357,16 +357,20 @@ def test_fragments_that_all_arrive_get_no_warning(fidelity):
     assert not find_warnings(run(exchange(request="4KB"), 3, keys, **ONCE), il.Code.LOST_FRAGMENTS)
 
 
-@pytest.mark.parametrize("fidelity", ["message", pytest.param("packet", marks=long)])
-@pytest.mark.parametrize("rate, is_full", [(130, False), (250, True)])
-def test_a_run_warns_if_linux_would_run_out_of_memory_for_fragments(fidelity, rate, is_full):
-    """With 4,096 B and 5 % loss, 4 MiB are full from about 170 authentications per second."""
+@long
+@pytest.mark.parametrize("fidelity", ["message", "packet"])
+@pytest.mark.parametrize("memory", [2**20, 0])
+def test_incomplete_datagrams_fill_the_receivers_memory_for_30_s(fidelity, memory):
+    """Linux, ip-sysctl.rst: ipfrag_high_thresh and ipfrag_time. A fragment takes 2,346 B."""
     keys = {"network.fidelity": fidelity, "network.link.loss": 0.05}
+    udp = {"retransmissions": 0, "fragmentMemory": f"{memory}B"}
 
-    result = run(exchange("0s", "4096B"), rate, keys, interval="1s", duration="35s")
+    result = run(exchange("0s", "4096B"), 70, keys, interval="1s", duration="60s", udp=udp)
 
-    warnings = find_warnings(result, il.Code.NOT_SIMULATED)
-    assert any("ipfrag_high_thresh" in line for line in warnings) == is_full
+    arrives = 0.95**2  # a packet, over two links
+    held = 3 * arrives - 3 * arrives**3  # fragments that a request of three leaves behind
+    admitted = 2 * memory / 2346 / held if memory else 70 * 60
+    assert count_successes(result) == pytest.approx(admitted * arrives**4, rel=0.15)
 
 
 @pytest.mark.parametrize("fidelity", FIDELITIES)

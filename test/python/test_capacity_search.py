@@ -128,13 +128,14 @@ def test_earlier_rounds_grow_only_if_a_trial_walks_through_their_state(load, cou
 
 
 @pytest.mark.parametrize("subscribers, is_ignored", [("[]", True), ("{}", False), ("", False)])
-def test_an_empty_list_of_subscribers_gets_a_warning(tmp_path, subscribers, is_ignored):
+def test_an_empty_list_of_subscribers_is_refused(tmp_path, subscribers, is_ignored):
     text = f"traffic:\n  publishers: {{ count: 2 }}\n  subscribers: {subscribers}\n"
     (tmp_path / "s.yaml").write_text(text, encoding="utf-8")
 
     _, said, code = call("check", "s.yaml", cwd=tmp_path)
 
-    assert code == 0 and ("an empty list has no effect" in " ".join(said.split())) == is_ignored
+    assert code == (2 if is_ignored else 0)
+    assert ("an empty list has no effect" in " ".join(said.split())) == is_ignored
 
 
 def test_messages_without_a_subscriber_are_not_said_to_lack_a_rate(tmp_path):
