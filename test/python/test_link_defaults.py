@@ -79,8 +79,8 @@ def test_no_server_gets_the_radio_or_its_nat(link: Settings) -> None:
 
 def test_servers_keep_a_wired_link_and_their_own_radio() -> None:
     assert get_column({**LEDGER, "network.link.delay": "20ms"}, "delay_s")["peer"] == 0.02
-    own = {"network.link": "wifi", "network.links": [{"nodes": "peer*", "profile": "lte-m"}]}
-    assert get_column({**LEDGER, **own}, "link_profile")["peer"] == "lte-m"
+    radios = {"network.link": "wifi", "network.links": [{"nodes": "peer*", "profile": "lte-m"}]}
+    assert get_column({**LEDGER, **radios}, "link_profile")["peer"] == "lte-m"
 
 
 ONE_MACHINE = {

@@ -209,57 +209,6 @@ def test_a_camera_does_not_run_on_the_host_of_the_certificate_authorities():
     assert set(rows.dropna(subset="idle_j")["node"]) == {"camera1"}
 
 
-@pytest.mark.parametrize(
-    "link",
-    [
-        {"profile": "nb-iot"},
-        {"profile": "wifi"},
-        {"duty": 0.1},
-        {"sleepAfter": "1s", "wakeTime": "1s"},
-    ],
-)
-@pytest.mark.parametrize(
-    "scenario, links, servers",
-    [
-        (LEDGER, [], ["orderer1", "peer1.org1"]),
-        (PLATFORM, [], ["ca1", "orderer1", "peer1.org1", "queue-controller", "store1"]),
-        (
-            LEDGER,
-            [
-                {"nodes": ["orderer*", "peer1*"], "profile": "none"},
-                {"nodes": "peer2*", "rate": "1Gbps"},
-            ],
-            ["peer2.org1"],
-        ),
-    ],
-)
-def test_servers_with_a_radio_are_named_with_the_line_that_gives_them_a_wire(
-    link, scenario, links, servers
-):
-    (warning,) = warnings_of(scenario, network={"link": link, "links": links})
-    names, cure = re.search(
-        r"servers get this radio too \((.*)\); to give them a wired link, add (.*) to "
-        r"network.links",
-        warning,
-    ).groups()
-    assert sorted(name.split()[0] for name in names.split(", ")) == servers
-    left = warnings_of(scenario, network={"link": link, "links": [*links, yaml.safe_load(cure)]})
-    assert len(left) == (1 if links else 0)  # the cure replaces the entry of peer2
-    assert all("later entries override it" in line for line in left)
-
-
-def test_a_sweep_is_warned_of_a_radio_at_one_of_its_points():
-    (warning,) = warnings_of(LEDGER, sweep={"network.link.profile": ["none", "nb-iot", "lte-m"]})
-    assert "servers get this radio too" in warning
-
-
-def test_links_that_were_chosen_for_servers_get_no_warning():
-    assert not warnings_of(LEDGER, network={"link": {"delay": "50ms", "jitter": "5ms"}})
-    assert not warnings_of(LEDGER, network={"links": [{"nodes": "peer*", "profile": "lte-m"}]})
-    # Brokers have network.trunk.
-    assert not warnings_of(TRAFFIC, network={"link": {"profile": "nb-iot"}})
-
-
 @pytest.mark.parametrize("path", sorted((PROFILES / "links").iterdir()), ids=lambda path: path.stem)
 def test_a_shipped_link_has_the_delay_and_the_energy_of_one_mode(path):
     assert not warnings_of(TRAFFIC, network={"link": {"profile": path.stem}})

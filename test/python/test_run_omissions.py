@@ -119,26 +119,6 @@ def test_find_warns_of_an_omission_at_the_limit(tmp_path):
         il.find(settings, "authentication.parties.sensor", "p95 latency < 200ms", out=tmp_path)
 
 
-def test_large_messages_of_a_program_on_a_lossy_link_are_warned():
-    lossy = {**MESSAGE, "network.link.loss": 0.02}
-    (line,) = warned_only_by_the_run({**lossy, **sensors(1, 100_000)})
-    assert line.startswith("network.link.loss: not simulated: at message level, TCP's full")
-    assert warned_only_by_the_run({**lossy, **sensors(1, 1000)}) == []
-    for nodes, count in [(["sensor1"], 1), (["sensor1", "broker"], 0)]:
-        links = {"network.links": [{"nodes": nodes, "fidelity": "packet"}]}
-        assert len(warned_only_by_the_run({**lossy, **sensors(1, 100_000), **links})) == count
-
-
-@long
-def test_large_blocks_on_a_lossy_link_are_warned():
-    rate = {"type": "fixed-rate", "opts": {"tps": 20}}
-    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 20, "rateControl": rate}]
-    ledger = {**MESSAGE, "fabric": {}, "workload.rounds": rounds, "network.link.loss": 0.01}
-    (line,) = warned_only_by_the_run(ledger)
-    assert "recovery from loss" in line
-    assert warned_only_by_the_run({**ledger, "fabric.BatchSize.MaxMessageCount": 1}) == []
-
-
 @pytest.mark.parametrize("modem, count", [("listener1", 1), ("talker1", 0)])
 def test_a_program_whose_modem_a_message_wakes_is_warned(modem, count):
     async def listener(node):

@@ -83,7 +83,6 @@ def test_a_number_of_organizations_gives_the_results_of_their_list():
         ),
     ],
 )
-@pytest.mark.filterwarnings("ignore:.*servers get this radio")
 def test_a_short_form_is_resolved_to_the_long_one(short, long):
     assert resolved({**LEDGER, **short}) == resolved({**LEDGER, **long})
 

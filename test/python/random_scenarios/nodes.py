@@ -75,6 +75,7 @@ def _check_delays(rows: list[Row], groups: Groups) -> Iterator[str]:
         for node in (row["publisher"], row["receiver"]):
             if not node.startswith("$share/"):  # the row does not say which member received it
                 links += [groups[node], groups[groups[node]["broker"]]]
+        links = [link for link in links if link["shared"] != "1"]  # it may use a loopback
         least = sum(Decimal(link["delay_s"]) for link in links if not Decimal(link["jitter_s"]))
         if row["latency_s"] and Decimal(row["latency_s"]) < least:
             yield f"nodes.csv: a reading is faster than its links, {least} s: {row}"

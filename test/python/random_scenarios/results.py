@@ -362,6 +362,8 @@ def _shortest(scenario: il.Scenario, link: str) -> Decimal:
     if scenario.has("wifi"):  # a cell replaces the links of its stations
         return Decimal(0)
     delays = [scenario.get(f"network.{link}.delay"),
+              *(["25us"] if scenario.nodes["shared"].any() else []),  # a loopback interface
+              *(["5ms"] if scenario.has("fabric") else []),  # the servers' wire, if devices have a radio
               *("0s" if "jitter" in item else item["delay"] for item in _links(scenario)
                 if "delay" in item or "jitter" in item)]
     return min(Decimal(repr(parse_quantity(delay)[0])) for delay in delays)
