@@ -2,7 +2,7 @@
 precision: 0.01%
 budget: 5s
 network: { fidelity: message }
-mqtt: { packetCost: 19.98ms, keepAlive: 0s }
+mqtt: { noDelay: true, packetCost: 19.98ms, keepAlive: 0s }
 traffic:
   duration: 1min
   publishers: { count: 1, arrivals: poisson, interval: 28571us }

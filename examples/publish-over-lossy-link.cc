@@ -7,6 +7,7 @@
 // Devices publish at QoS 1 over links that lose packets. For every message a line tells how long it
 // took to a subscriber beside the broker, and how long until its acknowledgement came back [s].
 
+#include "ns3/boolean.h"
 #include "ns3/command-line.h"
 #include "ns3/config.h"
 #include "ns3/double.h"
@@ -147,12 +148,14 @@ main(int argc, char* argv[])
     auto transport = CreateObject<TcpTransport>();
     auto broker = CreateObject<MqttBroker>();
     broker->SetAttribute("Mosquitto", StringValue("2.0.11")); // as in the recording of doc/tcp.rst
+    broker->SetAttribute("NoDelay", BooleanValue(true));      // likewise
     broker->SetTransport(transport);
     servers.Get(0)->AddApplication(broker);
 
     const auto join = [&](Ptr<Node> node, const std::string& name) {
         auto client = CreateObject<MqttClient>();
         client->SetTransport(transport);
+        client->SetAttribute("NoDelay", BooleanValue(true));
         client->SetAttribute("ClientId", StringValue(name));
         client->SetAttribute("Remote",
                              AddressValue(topology->GetSocketAddress(servers.Get(0), 1883)));

@@ -9,9 +9,6 @@ network:
   fidelity: message
   transport: tls
 
-mqtt:
-  listenBacklog: 100 # as mosquitto 2.0
-
 traffic:
   duration: 10min
   startSpread: 1min # the first connections are no storm

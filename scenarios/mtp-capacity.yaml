@@ -16,6 +16,8 @@ hosts:
   device: { profile: raspberry-pi-4, cores: 4 }
   broker: { profile: x86-server, cores: 4 }
 
+mqtt: { noDelay: true }                # as in paper-mqtt-testbed.yaml
+
 keyVerification:
   registration: provisioned
   payload: 1KB

@@ -19,6 +19,8 @@ hosts:                                 # what the nodes of each role run on; one
   device: { profile: raspberry-pi-4, cores: 4 }
   broker: { profile: x86-server, cores: 4 }
 
+mqtt: { noDelay: true }                # as in paper-mqtt-testbed.yaml
+
 keyVerification:
   protocol: mtp
   payload: 1MB                         # the paper's (section 5.1); MB = 1024 * 1024 bytes

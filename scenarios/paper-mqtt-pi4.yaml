@@ -21,6 +21,7 @@ hosts:
   broker: { profile: x86-server, cores: 4 }
 
 mqtt:
+  noDelay: true                        # as in paper-mqtt-testbed.yaml
   profile: mosquitto                   # a real broker in place of the paper's
 
 keyVerification:

@@ -14,6 +14,7 @@ network:                               # the loopback interface of one machine
   link: { rate: 100Gbps, delay: 1us }
   trunk: { rate: 100Gbps }
   mtu: 65535
+  tcp: { quickAck: false }             # the machine runs Windows
 
 crypto:
   execution: modelled
@@ -25,6 +26,8 @@ hosts:
   testbed: { nodes: ["*"], shared: true, cores: 16, profile: paper-mqtt-testbed }
 
 mqtt:
+  noDelay: true                        # the tables show no wait for a delayed ACK
+  listenBacklog: 0                     # the paper's broker is not mosquitto
   packetCost: 0us                      # the profile's socket costs are those of whole messages
   deliveryCost: 0us
 

@@ -17,6 +17,8 @@ hosts:
   device: { profile: raspberry-pi-4, cores: 4 }
   broker: { profile: x86-server, cores: 4 }
 
+mqtt: { noDelay: true }                # as in paper-mqtt-testbed.yaml
+
 keyVerification:
   protocol: sscp
   topics: { count: 10, subscribersPerTopic: 50 } # drawn from the seed

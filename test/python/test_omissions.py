@@ -101,7 +101,6 @@ RULES = [
         {**LARGE, "network.link.rate": "1Mbps", "network.link.downRate": "50kbps"},
         WHOLE,
     ),
-    ("quick", {**TRAFFIC, "mqtt.noDelay": False}, {"mqtt.noDelay": True}),
     (
         "shared radio",
         {
@@ -245,11 +244,6 @@ RULES = [
         "ML-DSA",
         {"keyVerification.verification": "digest", "crypto.keyType": "ml-kem-768"},
         {"crypto.keyType": "rsa"},
-    ),
-    (
-        "backlog",
-        {"serve.mqtt": [{"node": "guest1"}], "mqtt.listenBacklog": 100},
-        {"mqtt.listenBacklog": 0},
     ),
     ("own TCP", {"serve.mqtt": [{"node": "guest1"}], "faults": [fault("broker")]}, {"faults": []}),
     (

@@ -25,7 +25,6 @@ CONFIG = (
     "allow_anonymous true",
     "connection_messages false",
     "max_queued_messages 0",  # no limit: a workload loses nothing
-    "set_tcp_nodelay true",  # the default of mqtt.noDelay
     "sys_interval 0",
 )
 LARGE_PACKET = 64 * 1024  # [B] as the format of a profile defines it
@@ -53,18 +52,21 @@ class Sample:
     tls_records: int
 
 
-def run(workload: Workload) -> Sample:
+def run(workload: Workload, no_delay: bool = True) -> Sample:
     """Run a workload, with the broker and the generator on separate cores if there are two.
 
+    @param no_delay whether both have TCP_NODELAY
     @throws LoadError, MosquittoError
     """
     allow_files(workload.publishers + workload.subscribers)
     broker_processor, generator_processor = choose_processors()
     with tempfile.TemporaryDirectory(prefix="mqtt-load-") as folder:
         listener = _make_certificate(Path(folder)) if workload.tls else []
-        with Mosquitto(CONFIG, first_listener=listener) as broker:
+        config = [*CONFIG, "set_tcp_nodelay true"] if no_delay else CONFIG
+        with Mosquitto(config, first_listener=listener) as broker:
             os.sched_setaffinity(broker.pid, {broker_processor})
             request = {"port": broker.port, "pid": broker.pid, **_describe(workload)}
+            request["no_delay"] = no_delay
             command = ["taskset", "--cpu-list", str(generator_processor), str(_find_program())]
             result = json.loads(execute(command, json.dumps(request), str(workload)))
     read, written = result.pop("read"), result.pop("written")

@@ -97,11 +97,12 @@ class Mosquitto:
                  trace: TracebackType | None) -> None:
         self.stop()
 
-    def restart(self) -> None:
-        """Kills it, and starts it again at the same ports."""
+    def restart(self, after: float = 0.0) -> None:
+        """Kills it, and starts it again at the same ports, `after` so many seconds."""
         assert self._process is not None and self._folder is not None, "expected a mosquitto that was started"
         self._process.kill()
         self._process.wait()
+        time.sleep(after)
         folder = pathlib.Path(self._folder.name)
         if not self._try_start(folder):
             raise MosquittoError(f"mosquitto does not start again: {self._log(folder)}")

@@ -19,7 +19,6 @@ LOOPBACK = {
     "topology": "star",
     "link": WIRE,
     "trunk": WIRE,
-    "mtu": "65535B",
     "tcp": {"initialCwnd": 1000},
 }
 INSTANT = {"speed": 1e6}  # the host of a client that takes no time
@@ -28,19 +27,32 @@ NEVER = 1e5  # [s]
 BURST_DELIVERIES = 400
 
 
-def simulate(workload: Workload, profile: str, broker: str = "") -> float:
+def simulate(
+    workload: Workload,
+    profile: str,
+    broker: str = "",
+    *,
+    mtu: int = 65535,
+    speed: float = 1.0,
+    is_stock: bool = False,
+) -> float:
     """Return the throughput of a saturated workload [1/s], or else the mean latency [s].
 
     @param profile the value of mqtt.profile
     @param broker a text that names the real broker's release; the default release stands in for
         one that the simulator does not know
+    @param mtu of loopback [B]
+    @param speed of the broker's host
+    @param is_stock false: both ends have TCP_NODELAY
     """
     scenario: dict[str, Any] = {
-        "network": {**LOOPBACK, "transport": "tls" if workload.tls else "tcp"},
+        "network": {**LOOPBACK, "mtu": f"{mtu}B", "transport": "tls" if workload.tls else "tcp"},
         "crypto": {"execution": "modelled"},
         "mqtt": {"profile": profile, "qos": workload.qos, "maxQueuedMessages": 0},
-        "hosts": {"broker": {"cores": 1}},
+        "hosts": {"broker": {"cores": 1, "speed": speed}},
     }
+    if not is_stock:
+        scenario["mqtt"]["noDelay"] = True
     key = _core.schema_row("mqtt.mosquitto")
     for release in set(broker.split()).intersection(key["choices"]):
         scenario["mqtt"]["mosquitto"] = release
@@ -54,7 +66,7 @@ def _simulate_verification(workload: Workload, scenario: dict[str, Any]) -> floa
 
     def arrivals(node: Any) -> Iterator[float]:
         place = int(node.name.removeprefix("device")) - 1
-        yield from _to_gaps(times[place::devices])
+        yield from to_gaps(times[place::devices])
 
     senders = range(1, min(len(times), devices) + 1)
     scenario["hosts"]["device"] = INSTANT
@@ -83,7 +95,7 @@ def _simulate_telemetry(workload: Workload, scenario: dict[str, Any]) -> float:
         messages = max(BURST_DELIVERIES // workload.clients, 2)
 
     def arrivals() -> Iterator[float]:
-        yield from _to_gaps([0.0] * messages)
+        yield from to_gaps([0.0] * messages)
 
     subscribers: Any = {"count": workload.subscribers}
     if workload.pattern is Pattern.PAIRS:
@@ -109,6 +121,6 @@ def _simulate_telemetry(workload: Workload, scenario: dict[str, Any]) -> float:
     return float(rows["received_s"].count() / (samples["cpu_util"] * samples["measured_s"]).sum())
 
 
-def _to_gaps(times: Sequence[float]) -> list[float]:
+def to_gaps(times: Sequence[float]) -> list[float]:
     """Return the time before each arrival [s]."""
     return [later - earlier for earlier, later in itertools.pairwise([-START, *times, NEVER])]

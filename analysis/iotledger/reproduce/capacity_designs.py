@@ -37,7 +37,7 @@ class Design:
             "seed": generator.randrange(1, 2**31),
             "crypto.profile": "x86-server",  # the devices must not be the limit
             "network.fidelity": generator.choice(["message", "message", "packet"]),
-            **self.family.make(generator, load),
+            **known_capacities.without_nagle(self.family.make(generator, load)),
         }
 
     def make_at(self, rate: float, seconds: int) -> Keys:

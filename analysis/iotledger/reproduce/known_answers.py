@@ -21,7 +21,9 @@ MESSAGE_LEVEL = {
     "crypto.execution": "modelled",
     "crypto.profile": "x86-server",  # the formulas leave out the time of the devices
 }
-SLOW_BROKER = {"mqtt": {"packetCost": "19.98ms", "keepAlive": "0s"}}  # sending takes the rest
+NO_DELAY = {"mqtt": {"noDelay": True}}  # the formulas have no wait for Nagle's algorithm
+# Sending takes the rest of SERVICE.
+SLOW_BROKER = {"mqtt": {"noDelay": True, "packetCost": "19.98ms", "keepAlive": "0s"}}
 
 
 @dataclass(frozen=True)
@@ -75,7 +77,8 @@ def blocking(load: float, places: int) -> float:
 
 def make_traffic(duration: str, **publishers: Any) -> dict[str, Any]:
     """Return a scenario with one group of publishers, at message level."""
-    return {**MESSAGE_LEVEL, "traffic": {"duration": duration, "publishers": publishers}}
+    traffic = {"duration": duration, "publishers": publishers}
+    return {**MESSAGE_LEVEL, **NO_DELAY, "traffic": traffic}
 
 
 def _ledger(tps: int, timeout: str, block: int) -> dict[str, Any]:
@@ -102,6 +105,7 @@ def _key_verification() -> Known:
     keys = {"devices": devices, "payload": "100B", "registration": "provisioned"}
     arrivals = {"duration": "2min", "arrivals": "poisson", "rate": devices * load / service}
     scenario = {**MESSAGE_LEVEL, "network.link.delay": "100ms", "keyVerification": keys | arrivals}
+    scenario.update(NO_DELAY)
     truths = {
         "mean pubcheck latency": service * (1 + mean_wait(load)),
         "p95 pubcheck latency": service * (1 + wait_quantile(load, 0.95)),

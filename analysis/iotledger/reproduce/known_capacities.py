@@ -77,6 +77,12 @@ def draw(seed: int) -> list[Drawn]:
     return drawn
 
 
+def without_nagle(keys: Keys) -> Keys:
+    """Return a scenario whose MQTT clients have TCP_NODELAY, as its known capacity assumes."""
+    has_clients = any(key.startswith(("traffic", "keyVerification", "devices")) for key in keys)
+    return {**keys, "mqtt.noDelay": True} if has_clients else keys
+
+
 def _draw_one(
     generator: random.Random, family: Family, loads: tuple[float, float], disturbance: str
 ) -> Drawn:
@@ -91,7 +97,7 @@ def _draw_one(
         "crypto.execution": "modelled",
         "crypto.profile": "x86-server",  # the devices must not be the limit
         "network.fidelity": generator.choice(["message", "message", "packet"]),
-        **family.make(generator, load),
+        **without_nagle(family.make(generator, load)),
     }
     if disturbance == FAULT:
         scenario["faults"] = [_draw_fault(generator, family, load)]

@@ -61,7 +61,7 @@ LOOPBACK = (
     "name: loopback\n"
     "network: { fidelity: message, link: { rate: 10Gbps, delay: 100us }, "
     "links: [{ nodes: subscriber1, delay: 100us }] }\n"
-    "mqtt: { listenBacklog: 100, keepAlive: 10min, mosquitto: 2.0.11 }\n"
+    "mqtt: { noDelay: true, reconnectJitter: 0s, keepAlive: 10min, mosquitto: 2.0.11 }\n"
     "traffic: { duration: 20s, startSpread: 5s, patience: 10s, publishers: { interval: 1000h } }\n"
 )
 RESTART = {"type": "restart", "node": "broker", "at": "10s"}

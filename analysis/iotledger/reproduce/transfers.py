@@ -46,7 +46,7 @@ def make_scenario(point: Mapping[str, Any]) -> dict[str, Any]:
             {"nodes": other, "rate": "10Gbps", "delay": "0s"},
         ],
         "crypto.profile": "x86-server",  # both ends ran on a server
-        "mqtt": {"protocolVersion": 4, "keepAlive": "0s"},
+        "mqtt": {"protocolVersion": 4, "keepAlive": "0s", "noDelay": True},
         "traffic.duration": f"{point['messages'] * interval}ms",
         "traffic.publishers": {
             "topic": TOPIC,
