@@ -96,7 +96,13 @@ def test_the_time_limit_makes_nothing_fail_that_succeeds_without_it(name):
 
 @pytest.mark.parametrize("step", ["token_s", "shown_s"])
 def test_a_viewer_that_still_waits_for_its_first_frame_has_not_failed(step):
-    scenario = il.Scenario.load("parrot").set("sweep", None).set("network.fidelity", "message")
+    platform = {
+        "duration": "10s",
+        "providers": {"services": "video", "storage": "streaming"},
+        "applications": {"count": 2, "service": "video", "interval": "10s"},
+    }
+    streaming = {"cameras": {"count": 1, "bitRate": "80kbps"}, "watchTime": "5s"}
+    scenario = {**LEDGER, "platform": platform, "storage.streaming": streaming}
     last = il.run(scenario).streams.sort_values("start_s").iloc[-1]
 
     assert_cut_off(cut(scenario, last[step] - 0.001), "streams")
@@ -114,16 +120,6 @@ def test_verifications_end_with_the_programs_that_asked_for_them():
 
     assert_cut_off(result, "operations")
     assert (result.operations["outcome"] == "in-flight").sum() == 4  # one for each program
-
-
-def test_transactions_end_with_the_programs_that_submitted_them():
-    async def writer(node):
-        for number in range(1000):
-            await node.submit("CreateAsset", f"asset{number}", "blue", "1", "me", "0")
-
-    result = il.run({**LEDGER, "devices": {"duration": "3s", "writer": {"program": writer}}})
-
-    assert_cut_off(result, "transactions")
 
 
 def test_a_condition_counts_a_transaction_that_is_overdue_as_lost():

@@ -57,12 +57,12 @@ def test_a_stored_scenario_keeps_the_numbers_of_its_seed(tmp_path):
 @pytest.mark.long
 def test_the_generators_of_programs_are_uncorrelated():
     def draw(seed):
-        numbers = []
+        numbers = np.zeros(300)
 
         async def device(node):
-            numbers.append(node.random.random())
+            numbers[node.number - 1] = node.random.random()
 
-        devices = {"duration": "1s", "dev": {"program": device, "count": 300}}
+        devices = {"duration": "1min", "dev": {"program": device, "count": 300}}
         il.run({"network": {"fidelity": "message"}, "devices": devices, "seed": seed})
         return numbers
 

@@ -138,11 +138,11 @@ faults: [{ type: crash, node: orderer1, at: 1s }]
     for (const auto& row : rows)
     {
         EXPECT_EQ(row.at("round"), "a");
-        EXPECT_EQ(row.at("code"), "DEADLINE_EXCEEDED");
+        EXPECT_EQ(row.at("code"), "in-flight");
     }
     EXPECT_EQ(
         ListDetails(run, "given-up"),
         std::vector<std::string>{"waited for round 1 of 2 to end with 3 transactions pending "
                                  "until timeLimit of 60s was over"});
-    EXPECT_EQ(run.GetRows("caliper.csv").at(0).at("Fail"), "3");
+    EXPECT_EQ(run.GetRows("caliper.csv").at(0).at("Fail"), "0");
 }

@@ -141,7 +141,8 @@ def _faults_of_answer(
     for text, check, fields in zip(limited, found.checks[1], point["checks"], strict=True):
         if not _same(fields["measured"], _finite(check.value)):
             yield f"--json differs from the gate: {fields}, {check}"
-        if fields["passed"] != (fields["value"] is not None and fields["value"] <= 0):
+        is_within = fields["value"] is not None and fields["value"] <= 0
+        if fields["passed"] != (is_within and not fields["overload"]):
             yield f"the value in --json contradicts its verdict: {fields}"
         is_upper_limit_natural = check.clause.quantity != definitions.SUCCESS
         if is_upper_limit_natural and not check.error and not math.isnan(check.value):
