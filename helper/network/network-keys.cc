@@ -244,8 +244,7 @@ DescribeNetwork()
             .Needs(TcpConnection()).AsTimer().TriedBothWays(),
         Attribute("network.tcp.delAckTimeout", "TcpTransport", "DelAckTimeout")
             .Needs(TcpConnection()).AsTimer(),
-        Attribute("network.tcp.quickAck", "TcpTransport", "QuickAck").Optional()
-            .Needs(TcpConnection()),
+        Attribute("network.tcp.quickAck", "TcpTransport", "QuickAck").Needs(TcpConnection()),
         Attribute("network.tcp.initialCwnd", "TcpTransport", "InitialCwnd")
             .RelievedBy(Relief::DOUBLING).Needs(TcpConnection()).AsLimit(),
         Attribute("network.tcp.synRetries", "TcpTransport", "SynRetries").Needs(TcpConnection())

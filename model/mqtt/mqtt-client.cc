@@ -704,7 +704,7 @@ MqttClient::AddConnection(TypeId tid)
                       "far processes of paho.mqtt.python 1.6.1 scatter, although it adds no jitter "
                       "(iot-ledger reproduce stock). Azure's SDK for C adds up to 5 s "
                       "(az_mqtt5_connection_config.h).",
-                      TimeValue(MilliSeconds(5)),
+                      TimeValue(MilliSeconds(2)),
                       MakeTimeAccessor(&MqttClient::m_reconnectJitter),
                       MakeTimeChecker(Time(0), Seconds(UINT32_MAX)))
         .AddAttribute("MaximumReconnectDelay",
