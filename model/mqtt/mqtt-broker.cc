@@ -283,8 +283,8 @@ MqttBroker::GetTypeId()
                           "With mqtt.deviations, mosquitto 2.0.11 writes each further 4 KB of a "
                           "packet to a WebSocket client only when it next reads from any client, "
                           "or after this time. 0: it does not wait. Source: measured with Debian "
-                          "12's build.",
-                          TimeValue(MilliSeconds(100)),
+                          "12's build, whose poll has a timeout of 100 ms.",
+                          TimeValue(MilliSeconds(101)),
                           MakeTimeAccessor(&MqttBroker::m_webSocketStall),
                           MakeTimeChecker(Time(0)))
             .AddTraceSource("Received",
