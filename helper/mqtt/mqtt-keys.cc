@@ -215,8 +215,8 @@ DescribeMqtt()
             "account, with {node} replaced by the node's name.").Required(),
         Own("mqtt.users[].password", Form::TEXT, "",
             "The user's password. If the user name contains the placeholder {node}, the password "
-            "can contain it too. The results include a copy of the scenario, so do not use a real "
-            "password. Default: any password that a simulated client sends is correct.").Secret(),
+            "can contain it too. Results store only its length and a salted hash. "
+            "Default: any password that a simulated client sends is correct.").Secret(),
         Structure("mqtt.users[].nodes", Shape::NODES, globs,
             "Nodes whose simulated clients log in as this user. To make a bridge log in as this "
             "user, list the bridged broker, such as broker1. If several entries select a node, the "

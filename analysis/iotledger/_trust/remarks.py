@@ -58,7 +58,7 @@ class Cost:
     """The parts of the remainder of a TLS handshake, such as `tls-client-full`, that the run needed
     and a host profile lacks. No time was charged for them."""
     from_user: Sequence[str] = ()
-    """The operations in use whose rows you wrote into a host profile. `basis` does not cover them."""
+    """The operations in use whose rows you wrote into a host profile. `basis` excludes them."""
 
     @property
     def unknown_origins(self) -> str:
