@@ -28,6 +28,7 @@ struct TlsEnds
 {
     bool isClient;
     bool isServer;
+    bool isMutual; //!< clients have certificates too
 };
 
 void
@@ -71,7 +72,7 @@ AddTlsOperations(const ScenarioPoint& point, TlsEnds ends, ProgramOperations& op
     {
         named.emplace(GetCryptoOperationName(kem->encaps));
     }
-    if (ends.isServer && point.GetFlag("network.tls.mutual"))
+    if (ends.isServer && ends.isMutual)
     {
         named.insert({"x509-verify", "tls-ticket-certificate"});
     }
@@ -94,14 +95,13 @@ AddTlsSignatures(const ScenarioPoint& point, TlsEnds ends, ProgramOperations& op
         sign = GetCryptoOperationName(dsa->sign);
         verify = GetCryptoOperationName(dsa->verify);
     }
-    const bool isMutual = point.GetFlag("network.tls.mutual");
-    if (ends.isServer || isMutual)
+    if (ends.isServer || ends.isMutual)
     {
         operations.named.insert(sign);
     }
-    if (ends.isClient || isMutual)
+    if (ends.isClient || ends.isMutual)
     {
-        operations.named.insert(verify);
+        operations.named.insert({verify, "ecdsa-p256-verify"}); // which x509-verify includes
     }
 }
 
@@ -170,6 +170,7 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     const bool usesLedger =
         isLedgerServer || isStorageClient || !nodes.ledger.organizations.empty();
     const bool hasTls = point.GetText("network.transport") == "tls";
+    const bool isMutual = point.GetFlag("network.tls.mutual");
 
     // The costs of Fabric's programs include their sockets.
     if (usesMqtt || (usesLedger && (point.Has("storage.queue") || point.Has("storage.streaming"))))
@@ -178,7 +179,9 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     }
     if (usesMqtt && hasTls)
     {
-        const TlsEnds ends{!isBroker || nodes.broker || GetLastBroker(point) > 0, isBroker};
+        const TlsEnds ends{!isBroker || nodes.broker || GetLastBroker(point) > 0,
+                           isBroker,
+                           isMutual};
         AddTlsOperations(point, ends, operations);
         AddTlsSignatures(point, ends, operations);
     }
@@ -192,13 +195,14 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     }
     if (usesLedger && hasTls)
     {
-        AddTlsOperations(point, {true, isLedgerServer || role == "provider"}, operations);
+        const bool isServer = isLedgerServer || role == "provider" || point.Has("storage.objects");
+        AddTlsOperations(point, {true, isServer, isMutual || role != "peer"}, operations);
     }
     if (use.connections == RoleUse::Connections::TLS) // the rival has listed its flights
     {
         const std::string end = nodes.set->isDevice ? "tls-client" : "tls-server";
         operations.named.insert({end + "-full", end + "-resumed"});
-        if (!nodes.set->isDevice && point.GetFlag("network.tls.mutual"))
+        if (!nodes.set->isDevice && isMutual)
         {
             operations.named.insert("tls-ticket-certificate");
         }

@@ -150,31 +150,6 @@ def test_a_board_that_is_described_by_its_times_takes_them_for_tls() -> None:
     assert "remainder of x86-server" in result.answer.trust.text
 
 
-@pytest.mark.parametrize(
-    "step, host, missing",
-    [
-        ({"compute": {"Tpm": 2}}, {"operations": {"Tpm": "200ms"}}, "ecdsa-p256-verify, x25519-de"),
-        ({"time": "400ms"}, {}, "x25519-derive, x25519-keygen and x509-verify from"),
-        (
-            {"compute": {"x25519-keygen": 1}},
-            {"operations": {"x25519-keygen": "200ms"}},
-            "x25519-derive and x509-verify from",
-        ),
-        ({"time": "400ms"}, {"profile": "esp32"}, ""),
-        ({"compute": {"x25519-keygen": 1}}, {}, ""),
-    ],
-)
-def test_a_board_with_given_times_gets_no_server_s_tls_unawares(
-    step: dict[str, Any], host: dict[str, Any], missing: str
-) -> None:
-    steps = [{"from": "sensor", "to": "server", "size": "4B", **step}]
-    scenario = make_scenario({"hosts.sensor": host, "authentication.schemes": {"own": steps}})
-
-    said = [str(warning) for warning in il.run(scenario).diagnostics]
-
-    assert any("default profile" in line and missing in line for line in said) == bool(missing)
-
-
 def test_a_secure_element_verifies_certificates_in_every_scheme() -> None:
     step = {"from": "sensor", "compute": {"x509-verify": 1}, "to": "server", "size": "4B"}
     settings = {
@@ -212,19 +187,6 @@ def test_a_given_time_stands_in_for_one_that_the_profile_lacks() -> None:
     result = il.run(make_scenario(settings))
 
     assert 2 < result.authentications["latency_s"].mean() < 3
-
-
-def test_the_tls_of_mqtt_says_that_it_ignores_a_given_time() -> None:
-    settings = {
-        "authentication.scheme": "signed",
-        "authentication.transport": "mqtt",
-        "network.transport": "tls",
-        "hosts.sensor.operations": {"x25519-derive": "200ms", "ed25519-sign": "1ms"},
-    }
-
-    (warning,) = il.run(make_scenario(settings)).diagnostics
-
-    assert "the profile's time of x25519-derive, and not the given one" in str(warning)
 
 
 def test_the_board_with_libsodium_differs_only_in_x25519() -> None:

@@ -40,6 +40,7 @@ BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profi
 # The path of a copy in a stored scenario, with the start of its digest.
 COPY = re.compile(r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+")
 BY_KEY_SIZE = ("rsa-", "modexp")  # the start of the operations that have a row for each key size
+ASSUMED_BOARD = "raspberry-pi-4"  # which a scenario without crypto.profile can use unnamed
 
 Facts = Mapping[str, Any]  # see `_parse`
 
@@ -84,8 +85,8 @@ def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile
     for mention in mentions.find(scenario_yaml):
         if mention.kind is mentions.Kind.PROFILE and mention.value != "none":
             named[mention.key, mention.value] = None
-    if not named:
-        return
+    if not any(key == "crypto.profile" for key, _ in named):
+        named["crypto.profile", ASSUMED_BOARD] = None
     from .. import _core
 
     found = set()

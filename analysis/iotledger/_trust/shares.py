@@ -182,8 +182,8 @@ class Shares:
             return set()
         roles: set[str] = set()
         for rows in self._tables.pieces("charges", ["role", "operation"]):
-            own = self._at_point(rows)
-            roles.update(own.loc[~own["operation"].str.startswith("socket"), "role"])
+            charges = self._at_point(rows)
+            roles.update(charges.loc[~charges["operation"].str.startswith("socket"), "role"])
         return roles
 
     @property

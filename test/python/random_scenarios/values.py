@@ -43,6 +43,7 @@ BOUNDS = {
     "wifi.*.sleepAfter": ("1ms", "100s"),
     "wifi.*.beaconTime": ("0s", "100ms"),
     "hosts.*.speed": ("0.01", "100"),
+    "hosts.*.ledgerSpeed": ("0.1", "10"),
     "hosts.*.cores": ("1", "64"),
     "mqtt.threads": ("1", "64"),
     "mqtt.bridgedBrokers": ("0", "16"),
