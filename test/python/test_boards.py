@@ -225,7 +225,14 @@ def test_the_tls_of_mqtt_is_charged_a_given_cost(operation: str) -> None:
     """A client needs each of them once for a handshake."""
     times = []
     for cost in ("100ms", "300ms"):
-        result = il.run({**TRAFFIC, **TLS, "hosts.publisher.operations": {operation: cost}})
+        result = il.run(
+            {
+                **TRAFFIC,
+                **TLS,
+                "results.handshakes": True,
+                "hosts.publisher.operations": {operation: cost},
+            }
+        )
         times.append(result.handshakes["latency_s"].max())
 
     assert times[1] - times[0] == pytest.approx(0.2, rel=0.01)

@@ -147,7 +147,7 @@ def test_a_board_that_is_described_by_its_times_takes_them_for_tls() -> None:
     assert rows["time_s"].sum() == pytest.approx(expected, rel=0.005)
     assert set(rows.loc[rows["origin"] == "given", "operation"]) == set(given)
     assert not result.diagnostics
-    assert "remainder of x86-server" in result.answer.trust.text
+    assert "remainder of raspberry-pi-4" in result.answer.trust.text
 
 
 def test_a_secure_element_verifies_certificates_in_every_scheme() -> None:

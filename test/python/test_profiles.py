@@ -14,6 +14,7 @@ from iotledger import cli
 
 ROOT = Path(__file__).resolve().parents[2]
 PROFILES = ROOT / "profiles"
+OWN_COSTS = str(PROFILES / "fabric" / "epyc-2-core.yaml")
 TRAFFIC = {"traffic": {"duration": "1s", "publishers": {"interval": "100ms"}}}
 LEDGER = {
     "fabric": {},
@@ -103,9 +104,8 @@ def test_measured_public_key_times_of_a_board_name_their_source_and_library(boar
     "hosts",
     [
         {"hosts": {"broker": {"profile": "raspberry-pi-4"}}},
-        {"hosts": {"broker": {"profile": "esp32"}}},
-        {"crypto": {"profile": "esp32"}},
-        {"hosts": {"edge": {"nodes": "broker2", "profile": "esp32"}}},
+        {"crypto": {"profile": "raspberry-pi-4"}},
+        {"hosts": {"edge": {"nodes": "broker2", "profile": "raspberry-pi-4"}}},
     ],
 )
 def test_a_broker_on_a_board_is_warned_of_the_costs_of_a_server(hosts):
@@ -161,7 +161,7 @@ def test_a_sweep_over_boards_is_warned_before_it_runs(tmp_path, capsys):
             {
                 **TRAFFIC,
                 "sweep": {
-                    "mqtt.profile": ["mosquitto", str(PROFILES / "brokers" / "mosquitto.yaml")],
+                    "mqtt.profile": [str(PROFILES / "brokers" / "mosquitto.yaml")],
                     "hosts.broker.profile": ["x86-server", "raspberry-pi-4", "esp32"],
                 },
             }
@@ -177,20 +177,17 @@ def test_a_sweep_over_boards_is_warned_before_it_runs(tmp_path, capsys):
 @pytest.mark.parametrize(
     "scenario, role, told",
     [
-        (LEDGER, "peer", ["speed", "disk"]),
-        (LEDGER, "orderer", ["speed", "disk"]),
-        (LEDGER, "client", ["speed"]),
-        ({**LEDGER, "fabric": {"costs": "epyc-2-core"}}, "peer", ["speed", "disk"]),
-        *((PLATFORM, role, ["speed"]) for role in ("ca", "provider", "application")),
-        (GATEWAY, "gateway", ["speed"]),
+        (LEDGER, "peer", ["disk"]),
+        (LEDGER, "orderer", ["disk"]),
+        (LEDGER, "client", []),
+        ({**LEDGER, "fabric": {"costs": OWN_COSTS}}, "peer", ["speed", "disk"]),
+        ({**LEDGER, "fabric": {"costs": OWN_COSTS}}, "client", []),
+        (GATEWAY, "gateway", []),
         (PLATFORM, "store", ["disk"]),
         (PLATFORM, "queue", []),
-        (PLATFORM, "camera", []),
-        ({"keyVerification": {"verification": "ledger"}}, "device", ["speed"]),
-        ({"keyVerification": {}}, "device", []),
     ],
 )
-def test_programs_and_disks_of_a_ledger_on_a_board_are_warned_of(scenario, role, told):
+def test_disks_and_own_costs_of_a_ledger_on_a_board_are_warned_of(scenario, role, told):
     found = warnings_of(scenario, hosts={role: {"profile": "raspberry-pi-4"}})
     assert re.findall(rf"(?:set|in) hosts\.{role}\.(\w+)", "\n".join(found)) == told
 

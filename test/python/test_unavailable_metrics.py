@@ -29,7 +29,11 @@ DEVICES = {
     "devices": {"duration": "2s", "block": {"program": meter}},
 }
 OVER_MQTT = {**AUTHENTICATION, "authentication.transport": "mqtt"}
-POWERED = {**TELEMETRY, "hosts.broker.profile": "esp32", "network.link.profile": "802.15.4"}
+POWERED = {
+    **TELEMETRY,
+    "hosts.broker.profile": "raspberry-pi-4",
+    "network.link.profile": "802.15.4",
+}
 
 
 def list_warned(scenario, **keys):

@@ -59,6 +59,7 @@ REMEDIES: dict[str, dict[str, Any]] = {
 LOOPBACK = (
     "\n"
     "name: loopback\n"
+    "crypto: { profile: x86-server }\n"
     "network: { fidelity: message, link: { rate: 10Gbps, delay: 100us }, "
     "links: [{ nodes: subscriber1, delay: 100us }] }\n"
     "mqtt: { noDelay: true, reconnectJitter: 0s, keepAlive: 10min, mosquitto: 2.0.11 }\n"
