@@ -130,10 +130,10 @@ traffic: {duration: 10s, publishers: {interval: 100ms, qos: 1, payload: 3000B, t
     const NodeContainer sensor(1);
     const auto broker = BuildStar(servers, sensor)->GetAddress(servers.Get(0));
     Config::SetDefault("ns3::iotledger::TransportSecurity::Tls", BooleanValue(usesTls));
-    HostProfileHelper("raspberry-pi-4").Install(sensor);
     MqttBrokerHelper().Install(servers.Get(0));
     MqttSubscriberHelper subscriber(broker, "#");
     subscriber.SetAttribute("Qos", UintegerValue(1));
+    // Without a HostProfileHelper, a publisher gets the same board.
     subscriber.Install(servers.Get(1));
     MqttPublisherHelper publisher(broker, "a/b");
     publisher.SetAttribute("Qos", UintegerValue(1));
