@@ -142,23 +142,6 @@ def test_such_an_error_comes_without_a_warning(tmp_path):
     assert code == 2 and said.count("write 1056bit") == 1
 
 
-@pytest.mark.parametrize(
-    "values, hint",
-    [
-        ("10,50,100KB", "did you mean 10KB,50KB,100KB?"),
-        ("1,100KB", "did you mean 1KB,100KB?"),
-        ("512B, 1,024B", "write 1024B"),
-    ],
-)
-def test_valid_values_between_commas_still_run(values, hint):
-    scenario = il.Scenario.parse(
-        f"keyVerification: {{}}\nsweep: {{ keyVerification.payload: [{values}] }}"
-    )
-
-    assert len(scenario.core.axes[0].values) == values.count(",") + 1
-    assert [one.hint for one in scenario.diagnostics if one.code == il.Code.MISSING_UNIT] == [hint]
-
-
 def test_a_sum_that_has_a_given_cost_is_a_name():
     text = (SCHEME % "size: 80B, compute: 4Th + 2Tpm").replace("Tpm:", "4Th + 2Tpm:")
 
@@ -175,7 +158,7 @@ def test_a_step_takes_the_times_and_sizes_of_a_paper():
     fields = "compute: { Th: 4, Tpm: 2 }, time: 0.0056 sec, size: %s"
 
     large = il.run(il.Scenario.parse(SCHEME % fields % "160 bytes")).authentications
-    idle = il.run(il.Scenario.parse(SCHEME % "size: 1280bit")).authentications
+    idle = il.run(il.Scenario.parse(SCHEME % "size: 1280bit").set("crypto", None)).authentications
 
     computed = large["latency_s"].mean() - idle["latency_s"].mean()
     assert computed == pytest.approx(4 * 2.3e-6 + 2 * 2.226e-3 + 0.0056, abs=1e-7)
@@ -183,7 +166,7 @@ def test_a_step_takes_the_times_and_sizes_of_a_paper():
 
 @pytest.mark.long
 def test_settings_sweeps_and_conditions_take_the_same_spellings(tmp_path):
-    (tmp_path / "s.yaml").write_text(SCHEME % "size: 80B, compute: Tpm")
+    (tmp_path / "s.yaml").write_text(SCHEME % "size: 80B, compute: { Th: 1, Tpm: 1 }")
 
     _, said, code = call(
         *("run", "s.yaml", "--out", "out", "--set", "link.rate=250 kbit/s"),
@@ -197,46 +180,43 @@ def test_settings_sweeps_and_conditions_take_the_same_spellings(tmp_path):
     assert latencies[0.005] - latencies[0.002] == pytest.approx(0.003)
 
 
-def test_only_a_data_length_without_a_unit_is_warned_of():
+def test_only_a_data_length_without_a_unit_is_refused():
     steps = "size: 80B, compute: { %s: 1, modexp(1024): 1, Th: 1, Tpm: 1 }"
 
-    (warning,) = il.Scenario.parse(SCHEME % steps % "sha-256(1056)").diagnostics
+    error = refuse(SCHEME % steps % "sha-256(1056)")
 
-    assert warning.code == il.Code.ASSUMED_UNIT and warning.line == 9
-    assert warning.hint == "write sha-256(1056B) or sha-256(1056bit)"
+    assert error.code == il.Code.ASSUMED_UNIT and error.line == 9
+    assert error.hint == "write sha-256(1056B) or sha-256(1056bit)"
     assert not il.Scenario.parse(SCHEME % steps % "sha-256(1056bit)").warnings
 
 
 @pytest.mark.parametrize("key", ["crypto.operations", "hosts.user.operations"])
-def test_a_given_cost_is_warned_of_even_if_only_one_point_has_it(key):
+def test_the_length_of_a_given_cost_is_refused_even_if_only_one_point_has_it(key):
     text = SCHEME % "size: 80B, compute: sha-256(1KB)"
     text += f"sweep: {{ {key}: [{{ sha-256(1KB): 1ms }}, {{ sha-256(1024): 2ms }}] }}"
 
-    warnings = il.Scenario.parse(text).diagnostics
+    error = refuse(text)
 
-    assert [one.key for one in warnings if one.code == il.Code.ASSUMED_UNIT] == [
-        f"{key}.sha-256(1024)"
-    ]
+    assert (error.code, error.key) == (il.Code.ASSUMED_UNIT, f"{key}.sha-256(1024)")
 
 
-def test_a_device_program_is_warned_of_once_and_charged_bytes():
+def test_a_device_program_must_give_a_length_its_unit():
     async def sensor(node):
-        for name in ("sha-256(1056)", "sha-256(1056B)", "sha-256(132)", "sha-256(1056bit)"):
+        for name in ("sha-256(1056B)", "sha-256(132B)", "sha-256(1056bit)"):
             await node.compute({name: 1000})
         await node.compute("modexp(1024)")
         await node.compute("2.3e-3 sec")
         with pytest.raises(ValueError, match='write { "modexp": 4, "sha-256": 2 }'):
             node.compute("4modexp + 2 x sha256")
+        with pytest.raises(ValueError, match=r"write sha-256\(1056B\) or sha-256\(1056bit\)"):
+            await node.compute({"sha-256(1056)": 1})
 
     scenario = {"network.fidelity": "message", "hosts.sensor.profile": "esp32"}
-    with pytest.warns(UserWarning, match="has no unit, and is read as bytes") as warnings:
-        result = il.run(scenario, devices={"sensor": sensor})
+    result = il.run(scenario, devices={"sensor": sensor})
 
-    assert len(warnings) == 1
     times = result.computations.fillna("").set_index("operation")["mean_s"]
-    assert times["sha-256(1056)"] == pytest.approx(times["sha-256(1056B)"], rel=0.05)
-    assert times["sha-256(132)"] == pytest.approx(times["sha-256(1056bit)"], rel=0.05)
-    assert times["sha-256(1056)"] > 2 * times["sha-256(132)"]
+    assert times["sha-256(132B)"] == pytest.approx(times["sha-256(1056bit)"], rel=0.05)
+    assert times["sha-256(1056B)"] > 2 * times["sha-256(132B)"]
     assert times[""] == pytest.approx(2.3e-3)
 
 
@@ -246,6 +226,6 @@ def test_a_cost_applies_to_its_size_and_a_host_overrides_it_in_another_spelling(
     text += "hosts: { user: { operations: { sha-256(8192bit): 5ms } } }"
 
     busy = il.run(il.Scenario.parse(text)).authentications
-    idle = il.run(il.Scenario.parse(SCHEME % "size: 80B")).authentications
+    idle = il.run(il.Scenario.parse(SCHEME % "size: 80B").set("crypto", None)).authentications
 
     assert busy["latency_s"].mean() - idle["latency_s"].mean() == pytest.approx(0.024)

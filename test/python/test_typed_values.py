@@ -39,27 +39,42 @@ def with_axis(option, text=SENSORS):
     return scenario
 
 
-def unit_warnings(scenario):
-    return [found for found in scenario.diagnostics if found.code is il.Code.MISSING_UNIT]
+def refuse_axis(option, text=SENSORS):
+    with pytest.raises(il.ScenarioError) as refusal:
+        with_axis(option, text)
+    (error,) = refusal.value.diagnostics
+    return error
 
 
 @pytest.mark.parametrize(
-    "option, meaning, correction",
+    "option, correction",
     [
-        ("payload=10,50,100KB", "10 has no unit, so it means 10B", "10KB,50KB,100KB"),
-        ("link.loss=0,1,5%", "1 has no unit, so it means 100%", "0,1%,5%"),
-        ("link.loss=0.07,1 %", "0.07 has no unit, so it means 7%", "0.07%,1%"),
-        ("payload=10KB,50,100", "50 has no unit, so it means 50B", "10KB,50KB,100KB"),
-        ("payload=9,10,20KB,8,9MB", "9 has no unit, so it means 9B", "9KB,10KB,20KB,8MB,9MB"),
-        ("payload=1MB,50,10KB", "50 has no unit, so it means 50B", "1MB,50KB,10KB"),
-        ("payload=512,1KB", "512 has no unit, so it means 512B", "512KB,1KB"),
+        ("payload=10,50,100KB", "10KB,50KB,100KB"),
+        ("link.loss=0,1,5%", "0,1%,5%"),
+        ("link.loss=0.07,1 %", "0.07%,1%"),
+        ("payload=10KB,50,100", "10KB,50KB,100KB"),
+        ("payload=9,10,20KB,8,9MB", "9KB,10KB,20KB,8MB,9MB"),
+        ("payload=1MB,50,10KB", "1MB,50KB,10KB"),
+        ("payload=512,1KB", "512KB,1KB"),
+        ("payload=10,50,100B", "10B,50B,100B"),
     ],
 )
-def test_a_bare_number_among_units_gets_a_correction(option, meaning, correction):
-    (warning,) = unit_warnings(with_axis(option))
-
-    assert (warning.reason, warning.hint) == (meaning, f"did you mean {correction}?")
+def test_a_bare_number_among_units_is_refused_with_a_correction(option, correction):
+    assert refuse_axis(option).hint == f"give each value its unit, as in {correction}"
     assert with_axis(f"{option.partition('=')[0]}={correction}").warnings == []
+
+
+@pytest.mark.parametrize(
+    "option, hint",
+    [
+        ("payload=16,384B", "write 16384B, or give each value its unit"),
+        ("payload=1KB,16,384B", "write 16384B, or give each value its unit"),
+        ("payload=512B,1,024B", "write 1024B"),
+        ("payload=1,024", "write 1024 or 1.024"),
+    ],
+)
+def test_a_comma_that_may_separate_thousands_is_refused(option, hint):
+    assert refuse_axis(option).hint == hint
 
 
 @pytest.mark.parametrize(
@@ -70,27 +85,20 @@ def test_a_bare_number_among_units_gets_a_correction(option, meaning, correction
         "link.loss=0.01,0.05",
         "link.delay=0,5ms",
         "payload=10,50,100",
-        "payload=10,50,100B",
-        "payload=10,100B,1KB",
-        "payload=512,1KB,2KB",
-        "payload=2KB,1KB,512",
+        "payload=16B,384B",
     ],
 )
-def test_a_list_without_doubt_gets_no_warning(option):
+def test_a_list_with_one_reading_is_taken(option):
     assert with_axis(option).warnings == []
 
 
 @pytest.mark.parametrize("option", ["payload=256,512,1KB", "payload=10,1000,1MB"])
 def test_a_correction_that_would_break_the_order_is_not_offered(option):
-    (warning,) = unit_warnings(with_axis(option))
-
-    assert warning.hint == "give each value its unit"
+    assert refuse_axis(option).hint == "give each value its unit"
 
 
 def test_a_key_that_takes_a_count_or_a_percentage_gets_the_correction():
-    (warning,) = unit_warnings(with_axis("faults[0].devices=10,20,30%", VERIFIERS))
-
-    assert "does not mean 10%; did you mean 10%,20%,30%?" in str(warning)
+    assert refuse_axis("faults[0].devices=10,20,30%", VERIFIERS).hint.endswith("10%,20%,30%")
 
 
 def test_the_correction_shows_no_password():
@@ -109,37 +117,27 @@ def test_no_shipped_scenario_has_a_doubtful_sweep():
     assert paths and il.Code.MISSING_UNIT not in codes
 
 
-def test_check_warns_of_the_option_and_of_the_line_in_a_file(folder):
+def test_check_refuses_the_option_and_the_line_in_a_file(folder):
     (folder / "s.yaml").write_text(SENSORS + "sweep:\n  link.loss: [0, 1, 5%]\n")
 
-    printed, said, code = call("check", "s.yaml", "--sweep", "payload=8,9,10KB", cwd=folder)
+    _, said, code = call("check", "s.yaml", "--sweep", "payload=8,9,10KB", cwd=folder)
 
-    assert code == 0 and "no errors, 2 warnings" in printed
-    assert "sweep: network.link.loss: 0, 1, 5%\n" in printed
-    assert said.splitlines() == [
-        "warning: s.yaml:4: sweep.network.link.loss: 1 has no unit, so it means 100%; "
-        "did you mean 0,1%,5%?",
-        "warning: --sweep: sweep.traffic.publishers.payload: 8 has no unit, so it means 8B; "
-        "did you mean 8KB,9KB,10KB?",
-    ]
+    assert code == 2
+    assert "s.yaml:4: sweep.network.link.loss: 1 has no unit" in said
+    assert "--sweep: sweep.traffic.publishers.payload: 8 has no unit" in said
 
 
-def test_the_list_runs_as_written_after_the_warning(quick):
-    with pytest.warns(il.ScenarioWarning, match="did you mean 10KB,50KB,100KB"):
-        result = il.sweep(il.Scenario.parse(SENSORS), {"payload": [10, 50, "100KB"]}, jobs=1)
-
-    paths = sorted(result.folder.glob("0*/scenario.yaml"))
-    sizes = [il.Scenario.load(path).core.outline.publishers[0].payload_bytes for path in paths]
-    assert sizes == [10, 50, 100 * 1024]
-    assert list(result.telemetry["traffic.publishers.payload_bytes"].unique()) == sizes
+def test_python_refuses_such_a_list():
+    with pytest.raises(il.ScenarioError, match="as in 10KB,50KB,100KB"):
+        il.sweep(il.Scenario.parse(SENSORS), {"payload": [10, 50, "100KB"]})
 
 
 @pytest.mark.parametrize(
     "key, values, correction",
-    [("payload", ["10", "100KB"], "10KB,100KB"), ("link.loss", ["0.5", "5%"], "0.5%,5%")],
+    [("payload", ["10", "20KB"], "10KB,20KB"), ("link.loss", ["0.5", "5%"], "0.5%,5%")],
 )
 def test_the_range_of_a_sensitivity_study_gets_the_correction(key, values, correction):
-    with pytest.warns(il.ScenarioWarning, match=f"vary: .*did you mean {correction}"):
+    with pytest.raises(ValueError, match=f"vary: .*as in {correction}"):
         Study(il.Scenario.parse(SENSORS), [], {key: values})
 
 

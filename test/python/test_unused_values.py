@@ -148,7 +148,7 @@ UNUSED = [
     (
         "crypto: { operations: { sha-256: 1ms } }\nkeyVerification: { devices: 3 }\n",
         "crypto.operations.sha-256",
-        "from the host's profile",
+        "the nodes compute",
     ),
 ]
 
@@ -234,22 +234,6 @@ def test_a_value_that_is_edited_in_a_stored_scenario_is_warned_of():
 
     assert [warning.key for warning in warnings_of(yaml.safe_dump(stored))] == [
         "network.trunk.delay"
-    ]
-
-
-def test_a_run_warns_of_a_cost_that_no_device_program_computes():
-    async def signer(node):
-        await node.compute({"ec-p256-multiply": 1})
-
-    scenario = {
-        "hosts": {"signer": {"operations": {"ec-p256-multi": "2ms"}}},
-        "devices": {"duration": "2s", "signer": {"program": signer}},
-    }
-    with pytest.warns(il.ScenarioWarning, match="did you mean 'ec-p256-multiply'"):
-        result = il.run(scenario)
-
-    assert [(warning.code.label, warning.key) for warning in result.diagnostics] == [
-        ("unused-cost", "hosts.signer.operations.ec-p256-multi")
     ]
 
 

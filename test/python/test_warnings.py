@@ -86,7 +86,7 @@ def test_a_default_that_is_set_on_a_resolved_scenario_gets_a_warning(tmp_path):
 
 
 def test_shipped_scenarios_have_none_of_these_mistakes():
-    mistakes = (Code.NO_EFFECT, Code.LOWER_QOS, Code.LATE_FAULT)
+    mistakes = (Code.NO_EFFECT, Code.LOWER_QOS)
     found = [
         str(warning)
         for path in sorted(SCENARIOS.glob("*.yaml"))
@@ -149,17 +149,23 @@ def test_the_hint_for_a_lower_qos_prevents_the_loss(tmp_path):
         (f"keyVerification: {{ devices: 3, rounds: 2 }}\nfaults: [{crash('1h')}]", ["3600s"]),
     ],
 )
-def test_a_fault_gets_a_warning_if_the_run_ends_before_it(text, late, tmp_path):
-    result = il.run(parse(text).set("network.fidelity", "message"), out=tmp_path)
-    for code in (Code.LATE_FAULT, Code.MISSED_FAULT):  # before the run, and what really happened
-        assert [warning.value for warning in result.diagnostics if warning.code is code] == late
+def test_a_fault_is_refused_exactly_if_the_run_ends_before_it(text, late, tmp_path):
+    scenario = parse(text).set("network.fidelity", "message")
+    result = il.run(il.Scenario.parse(scenario.to_yaml()), out=tmp_path)  # stored, so it runs
+
+    assert [error.value for error in scenario.core.find_unhonored()] == late
+    assert [one.value for one in result.diagnostics if one.code is Code.MISSED_FAULT] == late
 
 
 def test_a_sweep_stores_the_warnings_of_its_scenario_and_of_its_runs(tmp_path):
-    scenario = parse(TRAFFIC + f"faults: [{crash('1h')}]\nsweep: {{ repetitions: 2 }}")
+    (tmp_path / "late.yaml").write_text(TRAFFIC + f"faults: [{crash('1h')}]")
+    (tmp_path / "s.yaml").write_text(
+        "include: late.yaml\nmqtt: { autosaveInterval: 9s }\nsweep: { repetitions: 2 }"
+    )
+    scenario = il.Scenario.load(tmp_path / "s.yaml")
     result = il.sweep(scenario, out=tmp_path / "out")
     facts = json.loads((tmp_path / "out" / "manifest.json").read_text())
-    assert [warning["code"] for warning in facts["diagnostics"]] == ["late-fault", "missed-fault"]
+    assert [warning["code"] for warning in facts["diagnostics"]] == ["no-effect", "missed-fault"]
     assert [str(warning) for warning in result.diagnostics] == facts["warnings"]
     assert result.diagnostics[0] == scenario.diagnostics[0]
 

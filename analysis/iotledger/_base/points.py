@@ -69,6 +69,13 @@ def split_quantity(text: str) -> _core.Quantity | None:
     return _core.quantity(text.strip())
 
 
+def explain_notation(text: str) -> str:
+    """How to write a quantity that the simulator does not read, such as `100 KBps`. Empty if it cannot tell."""
+    from .. import _core
+
+    return _core.explain_notation(text)
+
+
 def find_unit(symbol: str) -> _core.Unit | None:
     """The unit that a symbol such as `ms` or `KiB` stands for. None if there is none."""
     from .. import _core

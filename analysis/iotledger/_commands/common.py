@@ -52,6 +52,7 @@ def load_scenario(options: argparse.Namespace, defaults: str = "", more: Sequenc
 
     try:
         scenario = read_scenario(options, defaults, more)
+        scenario.refuse_unhonored()
         options.set_keys = scenario.overridden  # by their full names
         if options.pcap:
             core.check_nodes(options.pcap, "--pcap-nodes", scenario)

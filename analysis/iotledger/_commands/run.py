@@ -276,6 +276,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         ) from None
     except OSError as error:
         raise unwritable(error, out) from None
+    try:
+        run_warnings.refuse_misspelled_costs(scenario, out)
+    except ValueError as error:
+        raise BadInput(error) from None
     warn(run_warnings.of_result(out, plan.warnings, options.pcap))
     _tell_printed(plan)
     if logs := sorted(out.glob("*/run*/caliper.log")):

@@ -40,7 +40,7 @@ from .._base.definitions import (
 )
 from .._base.described import EVENTS, TABLES
 from .._base.heading import Heading, read_heading
-from .._base.points import DAY, short_names, split_quantity, yaml_value
+from .._base.points import DAY, explain_notation, find_unit, short_names, split_quantity, yaml_value
 from .._base.refusals import Mismatch
 from .._base.scenario_error import ScenarioError
 from .._base.text import amount, digits, human, listed, percent, scale_of
@@ -357,7 +357,10 @@ def _parse_clause(text: str) -> Clause:
     units = list(dict.fromkeys(definition.unit for definition in declared))
     bound = _parse_bound(right, is_life="d" in units)
     wrong_value = _mismatch(
-        f"a value such as {EXAMPLES.get(''.join(units[:1]), '3 or 250ms')}", right, left
+        f"a value such as {EXAMPLES.get(''.join(units[:1]), '3 or 250ms')}",
+        right,
+        left,
+        explain_notation(right) if bound is None else "",
     )
     if bound is None:
         raise wrong_value
@@ -395,14 +398,19 @@ def _declarations(term: Term) -> list[Definition]:
     return [definition for definition in others if definition.unit != general.unit] or [general]
 
 
+def _abbreviate_rate(rate: re.Match[str]) -> str:
+    """Return `/s` for `messages per second`. A unit stays, as in `KB per second`."""
+    word = (rate[1] or "").strip()
+    is_unit = word and (find_unit(word) or explain_notation(f"1{word}"))
+    return f"{word}/s" if is_unit else "/s"
+
+
 def _parse_bound(text: str, is_life: bool) -> Bound | None:
     """Read a value in any unit that the program prints. @param is_life whether days are its base"""
     text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text.strip("'\""))
-    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", lambda rate: "/s", text)
+    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", _abbreviate_rate, text)
     is_byte_rate = text.endswith("B/s")
     quantity = split_quantity(text.removesuffix("/s") if is_byte_rate else text)
-    if not quantity or not quantity.unit:
-        quantity = split_quantity(text.lower())  # as in 5 Years
     if not quantity or not quantity.unit:
         return None
     base, factor = quantity.unit.base, quantity.unit.factor

@@ -23,6 +23,7 @@ from .._judging.outcome import Outcome
 from .._runs import advising, precision, sweeps
 from .._runs import variants as variant_runs
 from .._store import manifest
+from .._subjects import idle
 from .._subjects.tables import Tables
 from . import limit_cost, limit_length
 from .limit_key import Key
@@ -234,7 +235,13 @@ class Runner:
 
     def _to_trial(self, variant: Variant, plan: sweeps.Plan, outcome: Outcome) -> Trial:
         """Reads a trial's judgment. A search also rejects a load too close to saturation."""
-        (judgment,) = judge(outcome.tables, self.clauses).values()
+        ((point, judgment),) = judge(outcome.tables, self.clauses, needs_faults=False).items()
+        missed = idle.find_missed_fault(outcome.tables, point)
+        if missed and judgment.verdict is not Verdict.FAILS and not self.key.is_moment:
+            raise ValueError(
+                f"faults: at {self.key.write(variant.value)}, {missed[1]}; choose an earlier "
+                "time, or give the load a duration"
+            )
         checks = judgment.checks
         measured = [self._measure(check, outcome) for check in checks]
         broken = [check.clause for check in checks if check.is_broken or check.is_undecided]

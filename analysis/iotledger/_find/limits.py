@@ -70,6 +70,7 @@ class Search:
         @param gives_advice whether further runs show which key helps the first failing value
         @throws ValueError
         """
+        scenario.core.refuse_unhonored()
         self._gives_advice = gives_advice
         if scenario.axes:
             warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=4)

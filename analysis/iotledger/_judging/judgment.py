@@ -15,7 +15,7 @@ from typing import Mapping, Sequence
 
 from .._evaluation import evaluator, stability
 from .._evaluation.conditions import Clause
-from .._subjects import flows
+from .._subjects import flows, idle
 from .._subjects.subject import Tables
 from . import findings as findings_file
 from . import gate, pooled_gate
@@ -60,10 +60,13 @@ class Judgment:
         return as_written != all(check.passed for check in self.checks)
 
 
-def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
+def judge(
+    tables: Tables, clauses: Sequence[Clause], needs_faults: bool = True
+) -> dict[int, Judgment]:
     """Return the judgment of each point, with the findings of any further runs that are stored.
 
     @param clauses of the condition; there may be none
+    @param needs_faults whether a point fails if one of its runs ended before a fault was due
     """
     checks: dict[int, list[Check]] = {}
     if clauses and tables.is_staged:
@@ -75,6 +78,10 @@ def judge(tables: Tables, clauses: Sequence[Clause]) -> dict[int, Judgment]:
     for point in tables.runs:
         point_checks = checks.get(point, [])
         violation = violations.get(point)
+        if needs_faults and (missed := idle.find_missed_fault(tables, point)):
+            point_checks = [_without_fault(check, *missed) for check in point_checks]
+            if violation == "" and not point_checks:
+                violation = missed[1]
         overload = find_overload(tables, point)
         verdict = _decide(point_checks, violation, is_finished=not tables.unfinished)
         judgments[point] = Judgment(
@@ -114,6 +121,13 @@ def with_findings(judgment: Judgment, findings: Findings) -> Judgment:
         checks.append(replace(check, further=further, caveat="" if is_decided else check.caveat))
     verdict = _decide(checks, judgment.violation, judgment.verdict is not Verdict.UNDECIDED)
     return replace(judgment, verdict=verdict, checks=checks, doubt=_find_doubt(checks))
+
+
+def _without_fault(check: Check, run: int, reason: str) -> Check:
+    """Return the check of a point that has missed a fault, and so cannot show that it passes."""
+    if check.is_capacity or (check.fails and not check.caveat):
+        return check
+    return Check(check.clause, math.nan, run, f"{check.clause.text}: {reason}")
 
 
 def _name(check: Check) -> str:

@@ -9,6 +9,7 @@ import fnmatch
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Collection, Mapping, Sequence
 
+from .. import _core
 from .._base.text import noun
 from .._store import manifest
 
@@ -26,6 +27,27 @@ def of_result(out: Path, issued: Collection[str], captured: Sequence[str]) -> li
         for nodes in captured
         if not fnmatch.filter(recorded, nodes)
     ]
+
+
+def refuse_misspelled_costs(scenario: _core.Scenario, out: Path) -> None:
+    """Refuse a cost of the user's that no run has charged, if a program computes a similar name.
+
+    Only a run shows what a device program computes. Any other uncharged cost stays a warning,
+    because it may belong to a branch that these runs did not take.
+
+    Raises:
+        ScenarioError: A cost is misspelled, so that the results have the profile's time instead.
+    """
+    errors = []
+    for found in manifest.load(out).get("diagnostics", ()):
+        if found["code"] != "unused-cost" or not found["hint"].startswith("did you mean"):
+            continue
+        owner, _, name = found["key"].partition(".operations.")
+        if place := scenario.locate_own(f"{owner}.operations", name):
+            fields = {field: found[field] for field in ("key", "reason", "hint")}
+            errors.append(_core.Diagnostic(_core.Code.UNUSED_COST, *place, **fields))
+    if errors:
+        raise _core.ScenarioError(*errors)
 
 
 def of_unknown_costs(facts: Mapping[str, Any]) -> list[str]:

@@ -93,6 +93,8 @@ def run(scenario: ScenarioLike, run: int = 1,
         for source, callback in (on or {}).items():
             simulation.on(source, callback)
         result = simulation.finish()
+    if not scenario.core.axes:  # or another point may charge the cost
+        run_warnings.refuse_misspelled_costs(scenario.core, result.folder)
     step = CapacityStep(scenario, lambda: {1: scenario.at_point({})})
     step.measure([Run(1, run, result.folder)])
     warn_caller(step.describe_errors())
@@ -131,6 +133,7 @@ class Simulation(Controls):
             raise ValueError(f"run: expected a whole number from 1, got '{run}'")
         traces = Traces.chosen(scenario.core, pcap, netanim, messages, export_blocks)
         traces.check(scenario.core)
+        scenario.core.refuse_unhonored()
         conditions.refuse_errors(scenario)
         point = scenario.at_point({})
         resolved = point.to_yaml()

@@ -103,6 +103,7 @@ def sweep(
         scenario.set("sweep.repetitions", repetitions)
     if precision is not None:
         scenario.set("precision", precision)
+    scenario.core.refuse_unhonored()
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
     folder = Path(temporary.name if temporary else out or "")
     traces = Traces.chosen(scenario.core, pcap, netanim, messages, export_blocks)
@@ -149,6 +150,7 @@ def sweep(
         complaints += step.describe_errors()
         if not step.errors and not settler.is_incomplete:
             cache.store(complaints)
+    run_warnings.refuse_misspelled_costs(scenario.core, folder)
     warn_caller(run_warnings.of_result(folder, plan.warnings, traces.pcap))
     warn_caller(complaints)
     result = Result(folder)

@@ -152,6 +152,7 @@ class Study:
             )
         if repetitions is not None and repetitions < 1:
             raise ValueError(f"repetitions: expected a whole number from 1, got '{repetitions}'")
+        scenario.core.refuse_unhonored()
         conditions.refuse_errors(scenario)
         self._point = {axis.key: axis.values[0] for axis in scenario.core.axes}
         self._baseline = Scenario(scenario.core.at_point(self._point), scenario.objects)

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Iterable, Mapping, NamedTuple, Sequence
 
 from .. import _core
-from .._base.caller import warn_caller
 from .._base.points import file_name
 from .._base.refusals import without_place
 from .._results import merge
@@ -129,8 +128,8 @@ def _given_range(factor: Factor, values: Sequence[str]) -> Range:
         raise ValueError(f"{factor.name}: expected one or two values, got {len(values)}")
     for text in values:
         factor.change(text)  # refuses another unit
-    if warning := _core.find_missing_unit(factor.name, list(values), "vary"):
-        warn_caller([str(warning)])
+    if error := _core.find_missing_unit(factor.name, list(values), ""):
+        raise ValueError(str(error))
     read = factor.read or amount_in
     if all(read(text) or not text.strip("0s") for text in values):
         values = sorted(values, key=read)

@@ -14,6 +14,7 @@ from .subject import Tables, once
 NO_READINGS = "no-readings"
 NEVER_STARTED = "never-started"
 EVENTS = (NO_READINGS, NEVER_STARTED, "unused-rule")
+TOO_LATE = "the run ended before"  # the detail of an event such as crash-missed
 
 
 def notes(tables: Tables) -> Iterator[str]:
@@ -39,6 +40,17 @@ def find_gap(
             rows = rows[(rows["point"] == at) & (rows["run"] == run) & rows["group"].isin(groups)]
             if set(rows["group"]) - set(rows.loc[rows["subscriber"] != "", "group"]):
                 return run, detail
+    return None
+
+
+def find_missed_fault(tables: Tables, point: int) -> tuple[int, str] | None:
+    """Return a run that ended before one of its faults began, and a sentence that says so."""
+    events = tables.events
+    missed = events[(events["point"] == point) & (events["detail"] == TOO_LATE)]
+    for run, event, node in zip(missed["run"], missed["event"], missed["node"]):
+        if event != "restart-missed":  # the outage has begun, and lasts until the end
+            fault = event.removesuffix("-missed")
+            return run, f"run {run} ended before the fault {fault} of {node} was due"
     return None
 
 

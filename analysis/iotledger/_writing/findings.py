@@ -71,9 +71,14 @@ def check(path: str, read: Callable[[], _core.Scenario] | None = None) -> Findin
         )
     except ValueError as error:  # the options name no scenario
         return Findings(_core.ScenarioError(_one_line(error)).diagnostics, [], is_complete=False)
-    errors = _check_in_python(scenario, [row for point in points for row in point.own_parts])
+    errors = scenario.find_unhonored()
+    refused = {(error.key, error.reason) for error in errors}
+    errors += _check_in_python(scenario, [row for point in points for row in point.own_parts])
     if errors:
-        return Findings(_in_order(errors, path), _in_order(scenario.diagnostics, path))
+        others = [
+            found for found in scenario.diagnostics if (found.key, found.reason) not in refused
+        ]
+        return Findings(_in_order(errors, path), _in_order(others, path))
     warnings = [*scenario.diagnostics, *conditions.warnings_of(scenario)]
     warnings += availability.find_warnings(scenario)
     return Findings([], _in_order(warnings, path), True, scenario, points)

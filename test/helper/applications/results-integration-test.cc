@@ -181,29 +181,19 @@ TEST_F(HelperResults, AnUnknownCostHasAWarningIfItIsCharged)
     EXPECT_EQ(CountLines("iot-ledger-run.json", {"charged socket costs that are unknown"}), 1);
 }
 
-TEST_F(HelperResults, AnUnusedCostAndALengthWithoutAUnitHaveWarnings)
+TEST_F(HelperResults, AnUnusedCostAndALengthWithoutAUnitAreRefused)
 {
-    AuthenticationHelper helper(AuthenticationScheme({
-        {"device", {{"ec-p256-multiply", 1}, {"modexp", 1}}, "server", 640},
-        {"server", {{"sha-256(1056)", 1}, {"modexp(1024)", 1}}, "device", 640},
-    }));
-    helper.SetCost("device", "ec-p256-multi", MilliSeconds(2));
-    helper.SetCost("device", "modexp(2048)", MilliSeconds(2));
-    helper.SetCost("server", "ec-p256-multiply", MilliSeconds(2)); // only the device computes it
+    const auto install = [this](const std::string& hash, const std::string& cost) {
+        AuthenticationHelper helper(AuthenticationScheme({
+            {"device", {{"ec-p256-multiply", 1}}, "server", 640},
+            {"server", {{hash, 1}}, "device", 640},
+        }));
+        helper.SetCost("device", cost, MilliSeconds(2));
+        helper.Install({{"device", lan.nodes.Get(0)}, {"server", lan.nodes.Get(1)}});
+    };
 
-    testing::internal::CaptureStderr();
-    helper.Install({{"device", lan.nodes.Get(0)}, {"server", lan.nodes.Get(1)}});
-    const auto printed = testing::internal::GetCapturedStderr();
-    RunFor(Seconds(1));
-
-    EXPECT_EQ(printed,
-              "warning: AuthenticationHelper: device: no step of this party is charged the cost of "
-              "ec-p256-multi; did you mean 'ec-p256-multiply'?\n"
-              "warning: AuthenticationHelper: server: no step of this party is charged the cost of "
-              "ec-p256-multiply\n"
-              "warning: AuthenticationHelper: server: the length in sha-256(1056) has no unit, and "
-              "is read as bytes; write sha-256(1056B) or sha-256(1056bit)\n");
-    EXPECT_EQ(CountLines("iot-ledger-run.json", {"did you mean 'ec-p256-multiply'"}), 1);
+    EXPECT_DEATH(install("sha-256", "ec-p256-multi"), "did you mean 'ec-p256-multiply'");
+    EXPECT_DEATH(install("sha-256(1056)", "ec-p256-multiply"), "may be bytes or bits");
 }
 
 TEST_F(HelperResults, AServerPaysForItsSocketAndDropsWhatItsBufferCannotHold)
