@@ -42,7 +42,7 @@ class GuestMqttPart : public SimulationPart
     GuestMqttPart(SharedNetwork& network, const MqttPart& mqtt, ServePart& serve)
         : m_network(network),
           m_mqtt(mqtt.GetMqtt()),
-          m_accounts(mqtt.GetAccounts()),
+          m_mqttPart(mqtt),
           m_serve(serve)
     {
     }
@@ -162,7 +162,7 @@ class GuestMqttPart : public SimulationPart
     /// @return what a broker gets in place of a real client's password.
     std::string GetStandIn(const std::string& user, const std::string& password) const
     {
-        const auto* right = m_accounts.FindPassword(user);
+        const auto* right = m_mqttPart.GetAccounts().FindPassword(user);
         const bool isRight = !right || m_serve.JudgeSecret("mqtt " + user, right->Is(password));
         return MqttAccounts::MakeStandIn(password.size(), isRight);
     }
@@ -208,7 +208,7 @@ class GuestMqttPart : public SimulationPart
 
     SharedNetwork& m_network;
     std::shared_ptr<MqttNetwork> m_mqtt;
-    const MqttAccounts& m_accounts;
+    const MqttPart& m_mqttPart;
     ServePart& m_serve;
     std::vector<Ptr<GuestListener>> m_listeners;
 };

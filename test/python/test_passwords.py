@@ -49,7 +49,8 @@ def find_leaks(folder):
 
 def list_refused(result):
     events = result.events
-    return sorted(set(events[events["event"] == "refused"]["detail"].str.extract(r"(\w+\d)")[0]))
+    details = " ".join(events[events["event"] == "denied"]["detail"])
+    return sorted(set(re.findall(r"(\w+): wrong password", details)))
 
 
 @pytest.mark.long
@@ -58,14 +59,14 @@ def list_refused(result):
     [
         "run plant.yaml",
         "run includes.yaml",
-        "run plant.yaml --set mqtt.users[0].password=S3cr3t-set --messages",
+        "run plant.yaml --set mqtt.users[0].password=S3cr3t-set",
         "run plant.yaml --sweep mqtt.credentials[0].password=S3cr3t-Real-Pw,S3cr3t-b",
         "run lists.yaml",
         "run plant.yaml --precision 50%",
         "run bridge.yaml",
-        "find plant.yaml traffic.publishers.count --while=loss<99% --to 4",
+        "find plant.yaml traffic.publishers.count --while=loss<99% --tries 2 --no-advice",
         "sensitivity plant.yaml --vary network.link.delay",
-        "explore plant.yaml --schedules 3",
+        "explore plant.yaml --schedules 3 --require=loss<99%",
     ],
 )
 def test_no_file_of_a_command_has_a_password(line, capfd):
