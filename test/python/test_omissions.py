@@ -179,17 +179,6 @@ RULES = [
         {**scheme(), "network.links": [{"nodes": "server1", "natTimeout": "1min"}]},
         {"network.links": [{"nodes": "sensor1", "natTimeout": "1min"}]},
     ),
-    (
-        "only one node of server",
-        scheme(parties={"sensor": 1, "server": 10}),
-        scheme(parties={"sensor": 200, "server": 10}),
-    ),
-    (
-        "only one node of server",
-        scheme(parties={"sensor": 10, "server": 10}),
-        scheme(parties={"sensor": 200, "server": 3}),
-    ),
-    ("pool of servers", scheme(parties={"sensor": 1, "server": 3}), scheme()),
     ("shared radio", {**RADIO, **scheme(30), **sites(30)}, sites(15, 15)),
     (
         "shared radio",
@@ -204,7 +193,6 @@ RULES = [
         {**LEDGER, "fabric.organizations": organizations(2, 2)},
         {"fabric.organizations": organizations(2, 40)},
     ),
-    ("fixed-feedback-rate", {**LEDGER, **round_with("fixed-feedback-rate")}, round_with()),
     (
         "start-up time",
         {**LEDGER, "faults": [fault("peer1.org1", type="restart")]},
@@ -364,8 +352,17 @@ def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
 
 def test_a_sweep_of_a_group_is_warned_once():
     sweep = {"sweep": {"authentication.parties.server": [10, 50, 200]}}
-    (line,) = omissions(read({**scheme(), **sweep}))
-    assert "authentication.parties.server: not simulated: a step to several nodes" in line
+    (line,) = read({**scheme(), **sweep}).warnings
+    assert "authentication.parties.server: each authentication reaches only one node" in line
+
+
+@pytest.mark.parametrize(
+    "sensors, servers, may_be_group",
+    [(1, 10, True), (10, 10, True), (1, 3, True), (200, 10, False), (200, 3, False), (1, 1, False)],
+)
+def test_a_pool_that_may_be_meant_as_a_group_is_pointed_out(sensors, servers, may_be_group):
+    found = read(scheme(parties={"sensor": sensors, "server": servers})).diagnostics
+    assert [warning.code for warning in found] == [il.Code.SURPRISING_VALUE] * may_be_group
 
 
 @pytest.mark.parametrize(
