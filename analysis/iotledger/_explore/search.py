@@ -15,11 +15,13 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Callable, Mapping, Sequence
 
+from .. import _core
 from .._base import files, places
 from .._base.caller import brief_errors, warn_caller
 from .._base.formats import JSON_FORMAT
 from .._base.heading import read_heading
 from .._base.progress import Steps
+from .._base.scenario_error import ScenarioError
 from .._base.text import noun
 from .._evaluation import conditions
 from .._runs import executors, sweeps
@@ -86,6 +88,7 @@ class Search:
         terms = [clause.term for clause in clauses]
         conditions.refuse_trials(terms, scenario.core, "require", USE_THROUGHPUT)
         profile_facts.refuse_errors(scenario.to_yaml())
+        _refuse_options_that_faults_reach(scenario)
         has_check = any(kind == "check" for kind, *_ in scenario.core.own_parts)
         if not (has_check or quantity or read_heading(scenario.to_yaml()).requirement):
             raise ValueError(
@@ -177,7 +180,7 @@ class Search:
                 f"after {SCHEDULES} schedules, the search went on for an estimated minute of CPU "
                 "time; --schedules or --seconds sets another limit"
             )
-        if options := self._list_not_simulated(tried, saver):
+        if options := read_heading(self._scenario.to_yaml()).not_simulated:
             notes.insert(0, f"The verdict may depend on what is {tell_not_simulated(options)}.")
         if count := saver.count_earlier():
             notes.append(
@@ -231,12 +234,6 @@ class Search:
         finished = [trial for trial in findings.tried if trial.outcome.digest]
         self._runner.check_forks(finished[-UNFORKED_SCHEDULES:])
 
-    def _list_not_simulated(self, tried: Sequence[Trial], saver: Saver) -> Sequence[str]:
-        """Return the options of a mosquitto.conf that are left out, given that there are faults."""
-        schedule = next((schedule for schedule, outcome in tried if not outcome.refusal), None)
-        scenario = saver.add_faults(schedule) if schedule else self._scenario
-        return read_heading(scenario.to_yaml()).not_simulated
-
     def _examine_faults(self, tried: Sequence[Trial], base: Outcome) -> list[bool]:
         """Return whether each fault of the first schedules changes the results of its schedule."""
         pairs = [
@@ -275,6 +272,17 @@ class Search:
             len(effects),
             sum(effects),
         )
+
+
+def _refuse_options_that_faults_reach(scenario: Scenario) -> None:
+    """Raise the error for an option of a mosquitto.conf that is refused once there are faults."""
+    if scenario.has("mqtt"):
+        fault = {"type": "link-down", "node": "broker", "at": "0s"}
+        try:
+            scenario.copy().set("faults", [fault]).to_yaml()
+        except ScenarioError as error:
+            if error.diagnostics[0].code is _core.Code.NOT_SIMULATED:
+                raise
 
 
 def _check_place(out: Path) -> None:
