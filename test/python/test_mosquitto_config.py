@@ -191,7 +191,6 @@ def test_no_message_quotes_a_password(load, file):
         (SECURED, {"acl": "user *\ntopic #"}, 0, "apply to nobody"),
         (OPEN + "password_file passwd", {"passwd": ""}, 0, "only anonymous clients"),
         (TLS + "use_identity_as_username true", {}, 0, "require_certificate"),
-        ("listener 1883\nplugin auth.so", {}, 3, "not simulated"),
         ("persistence true", {}, 3, "without a listener"),
         ("listener 1883 ::1\nallow_anonymous true", {}, 3, "own host"),
     ],
@@ -263,8 +262,10 @@ def test_users_and_acl_decide_what_arrives(load):
     ]
 
 
-def test_missing_files_are_warned_of(load):
-    users, acl = said(load(SECURED)).splitlines()
+def test_missing_files_are_refused(load):
+    with pytest.raises(il.ScenarioError) as raised:
+        load(SECURED)
+    users, acl = map(str, raised.value.diagnostics)
     assert "mosquitto.conf:3: acl_file: not simulated: '/mosquitto/config/acl' was not found" in acl
     assert "mosquitto.conf:2: password_file:" in users
 
@@ -337,19 +338,70 @@ def test_each_address_is_a_remote_broker_with_default_settings(load):
 def test_failover_matters_only_with_faults(load):
     scenario = load(OPEN + BRIDGE.replace("address", "addresses other"))
     assert not said(scenario)
-    scenario.set("faults", [{"type": "link-down", "node": "broker", "at": "1s", "until": "2s"}])
-    assert keys(scenario)["notSimulated"] == ["failover addresses"]
+    with pytest.raises(il.ScenarioError, match="address: not simulated: failover"):
+        scenario.set("faults", [{"type": "link-down", "node": "broker", "at": "1s"}]).to_yaml()
 
 
 @pytest.mark.long
-def test_exploration_names_what_its_faults_make_matter(load):
-    scenario = load(OPEN + BRIDGE.replace("address", "addresses other"))
-    found = il.explore(scenario.set("require", "loss <= 100%"), schedules=2)
+def test_exploration_refuses_what_its_faults_make_matter(load):
+    config = OPEN + BRIDGE.replace("address", "addresses other")
+    with pytest.raises(il.ScenarioError, match="address: not simulated: failover"):
+        il.explore(load(config).set("require", "loss <= 100%"), schedules=2)
+
+    waived = load(config, "notSimulated: [failover addresses]")
+    found = il.explore(waived.set("require", "loss <= 100%"), schedules=2)
     assert "not simulated: failover addresses" in found.notes[0]
 
 
+def test_plug_in_is_refused_before_any_run(load, tmp_path):
+    with pytest.raises(il.ScenarioError) as raised:
+        load("listener 1883\nplugin /usr/lib/mosquitto_dynamic_security.so\nplugin_opt_a b\n")
+    _, error, code = call("run", "plant.yaml", "--out", "out", cwd=tmp_path)
+
+    assert code == 2 and not (tmp_path / "out").exists()
+    for text in (error, str(raised.value)):
+        assert "mosquitto.conf:2: plugin: not simulated" in text
+        assert "mqtt.notSimulated: []" in text
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "memory_limit 1000",
+        "global_max_clients 5",
+        "enable_proxy_protocol 2",
+        "accept_protocol_versions 5",
+        "psk_hint plant",
+        "include_dir /no/such/folder",
+        BRIDGE + "bridge_tcp_keepalive 10 10 3",
+        "log_dest topic\n" + BRIDGE + "topic $SYS/# out",
+    ],
+)
+def test_option_that_is_not_simulated_is_refused_unless_it_is_waived(load, lines):
+    with pytest.raises(il.ScenarioError, match="not simulated"):
+        load(OPEN + lines)
+    with pytest.raises(il.ScenarioError, match="not simulated"):
+        load(OPEN + lines, "notSimulated: [plugin]")
+    assert count_delivered(load(OPEN + lines, "notSimulated: []")) == 3
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "memory_limit 0",
+        "log_dest topic",  # the filter # does not match $SYS
+        "enable_control_api true",
+        "max_topic_alias_broker 10",
+        "accept_protocol_versions 4",
+        "certfile a\nkeyfile b\nrequire_certificate true\ncrlfile c",
+    ],
+)
+def test_option_that_cannot_change_the_run_is_accepted(load, lines):
+    assert count_delivered(load(OPEN + lines)) == 3
+
+
 def test_verdict_names_what_is_not_simulated(load, tmp_path):
-    load(OPEN + "memory_limit 1000\nplugin auth.so")
+    load(OPEN + "memory_limit 1000\nplugin auth.so", "notSimulated: [plugin, memory_limit]")
     note = "(not simulated: plugin and memory_limit)"
     arguments = ("run", "plant.yaml", "--out", "out", "--require", "loss = 0")
     printed, _, code = call(*arguments, cwd=tmp_path)
@@ -368,7 +420,7 @@ def test_scenario_can_accept_what_is_not_simulated(load):
 
 @pytest.mark.long
 def test_limit_names_what_is_not_simulated(load, tmp_path):
-    load(OPEN + "memory_limit 1000\nmax_connections 3")
+    load(OPEN + "memory_limit 1000\nmax_connections 3", "notSimulated: [memory_limit]")
     search = ("find", "plant.yaml", "traffic.publishers.count", "--while", "loss = 0")
     found = json.loads(call(*search, "--out", "out", "--json", cwd=tmp_path)[0])
     assert found["not_simulated"] == ["memory_limit"]

@@ -93,7 +93,7 @@ def test_a_mistake_has_a_short_traceback(function):
 @pytest.mark.parametrize("function", [il.run, pytest.param(il.sweep, marks=pytest.mark.long)])
 def test_python_issues_the_warnings_of_the_command_once(function, tmp_path, quick):
     (tmp_path / "mosquitto.conf").write_text(
-        "listener 1883\nallow_anonymous true\nset_tcp_nodelay true\nmemory_limit 10240\n"
+        "listener 1883\nallow_anonymous true\nset_tcp_nodelay true\nmax_queued_messages 10,240\n"
     )
     (tmp_path / "a.yaml").write_text(
         "network: { fidelity: message }\nmqtt: { config: mosquitto.conf, qos: 1 }\n"
@@ -107,7 +107,7 @@ def test_python_issues_the_warnings_of_the_command_once(function, tmp_path, quic
         warnings.simplefilter("always", il.ScenarioWarning)
         function(tmp_path / "a.yaml")
 
-    assert "memory_limit" in said
+    assert "max_queued_messages" in said
     assert [f"warning: {warning.message}" for warning in issued] == said.splitlines()
     assert {warning.filename for warning in issued} == {__file__}
 

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.filterwarnings("ignore")
 def load(limit, count=1, interval="20ms", duration="4s", payload="20B", network=None, **mqtt):
     return {
         "network": {"fidelity": "message", **(network or {})},
-        "mqtt": {"rateLimit": limit, **mqtt},
+        "mqtt": {"rateLimit": limit, "noDelay": True, **mqtt},
         "traffic": {
             "duration": duration,
             "startSpread": "0s",
@@ -98,9 +98,9 @@ def test_a_broker_that_stops_sends_what_it_has_delayed():
     assert len(arrived(il.run(scenario))) == 20
 
 
-def test_messages_for_an_absent_subscriber_are_neither_limited_nor_paced():
-    """The manual and the profile name this as a difference from AWS IoT Core."""
-    scenario = load("aws-iot-core", 4, duration="2s", qos=1)  # 200 messages a second
+def test_messages_for_an_absent_subscriber_are_neither_limited_nor_paced_without_that_limit():
+    limit = {"profile": "aws-iot-core", "storedMessages": 0}
+    scenario = load(limit, 4, duration="2s", qos=1)  # 200 messages a second
     scenario["faults"] = [{"type": "crash", "node": "subscriber1", "at": "1ms", "until": "5s"}]
 
     rows = arrived(il.run(scenario))
@@ -186,3 +186,59 @@ def test_mistakes_are_refused_in_one_line(tmp_path, capsys, limit, arguments, me
 
     [line] = capsys.readouterr().err.splitlines()
     assert "s.yaml:3" in line and message in line
+
+
+def away(until="100s", interval="1s", count=5, limit="aws-iot-core", fidelity="message", **mqtt):
+    """Return a scenario in which the subscriber is down from 20 s on."""
+    return {
+        "network": {"fidelity": fidelity},
+        "mqtt": {"qos": 1, "noDelay": True, "rateLimit": limit, **mqtt},
+        "traffic": {"duration": "3min", "publishers": {"count": count, "interval": interval}},
+        "faults": [{"type": "crash", "node": "subscriber1", "at": "20s", "until": until}],
+    }
+
+
+def stored_arrivals(result):
+    """Return when the messages arrived that were delayed by over a second [s]."""
+    rows = arrived(result).query("latency_s > 1")
+    return rows["sent_s"] + rows["latency_s"]
+
+
+@pytest.mark.parametrize(
+    "options",
+    [{}, {"fidelity": "packet"}, {"protocolVersion": 5}, {"deviations": True}],
+    ids=str,
+)
+def test_aws_sends_ten_stored_messages_per_second_along_with_new_ones(options):
+    # AWS IoT Developer Guide, MQTT, "Message traffic after reconnection to a persistent session".
+    result = il.run(away(**options))
+    stored = stored_arrivals(result)
+
+    assert len(arrived(result)) == 900
+    assert len(stored) == pytest.approx(400, abs=5)
+    assert stored.max() - stored.min() == pytest.approx(40, abs=0.5)
+    waits = result.waits.query("key == 'mqtt.rateLimit.storedMessages'")
+    assert len(waits) > 0
+
+
+def test_stored_messages_come_at_once_without_their_limit():
+    stored = stored_arrivals(il.run(away(limit={"profile": "aws-iot-core", "storedMessages": 0})))
+
+    assert stored.max() - stored.min() < 1
+
+
+def test_second_outage_loses_no_stored_message():
+    scenario = away()
+    scenario["faults"].append(
+        {"type": "crash", "node": "subscriber1", "at": "110s", "until": "115s"}
+    )
+
+    assert len(arrived(il.run(scenario))) == 900
+
+
+def test_messages_for_an_absent_client_count_toward_its_deliveries():
+    limit = {"deliveries": 2, "storedMessages": 1}
+    result = il.run(away(limit=limit))
+
+    away_rows = arrived(result).query("25 < sent_s < 95")
+    assert len(away_rows) == pytest.approx(2 * 70, abs=2)

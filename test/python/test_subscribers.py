@@ -358,3 +358,40 @@ def test_a_group_gets_an_interval_only_if_the_verdict_needs_it(bound, passes, pe
     intervals, finds = count_calls(25)
 
     assert count_calls(30) == (intervals + 5 * per_group, finds)
+
+
+def link_down(publishers, **traffic):
+    """Return a scenario whose subscriber is cut off for 130 s of 180 s."""
+    return il.Scenario.of(
+        {
+            "network": {"fidelity": "message"},
+            "traffic": {"duration": "3min", "publishers": publishers, **traffic},
+            "faults": [{"type": "link-down", "node": "subscriber1", "at": "20s", "until": "150s"}],
+        }
+    )
+
+
+@pytest.mark.parametrize("levels", [[1], [0, 2, 1]])
+def test_added_subscriber_takes_the_highest_qos_of_the_publishers(levels):
+    scenario = link_down([{"count": 2, "interval": "1s", "qos": qos} for qos in levels])
+    rows = il.run(scenario).telemetry
+
+    assert not scenario.warnings
+    assert set(rows["qos"]) == set(levels)
+    assert set(rows.query("qos > 0")["outcome"]) == {"ok"}
+
+
+def test_own_subscriber_keeps_its_qos():
+    scenario = link_down({"interval": "1s", "qos": 1}, subscribers={"qos": 0})
+
+    assert (il.run(scenario).telemetry["outcome"] != "ok").mean() > 0.7
+
+
+@pytest.mark.long
+def test_stored_sweep_of_the_publishers_qos_reruns_with_its_subscribers(tmp_path):
+    scenario = link_down({"interval": "1s"}).set("sweep", {"traffic.publishers.qos": [0, 1]})
+    first = il.sweep(scenario, out=tmp_path / "out").telemetry
+    again = il.sweep(il.Scenario.load(tmp_path / "out" / "scenario.yaml")).telemetry
+
+    assert set(first["qos"]) == {0, 1}
+    assert again[["qos", "outcome"]].equals(first[["qos", "outcome"]])

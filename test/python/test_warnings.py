@@ -99,10 +99,11 @@ def test_shipped_scenarios_have_none_of_these_mistakes():
 @pytest.mark.parametrize(
     "subscribers, rest, hint",
     [
-        ("[]", "", "set mqtt.qos to 2"),
-        ("[]", "mqtt: { qos: 1 }", "set mqtt.qos to 2"),
-        ("[]", "mqtt: { bridgedBrokers: 2 }", "set mqtt.qos to 2"),
-        ("[]", "sweep: { mqtt.qos: [2, 0] }", "set mqtt.qos to 2"),
+        ("[]", "", None),
+        ("{ topics: [alarms] }", "", "set mqtt.qos to 2"),
+        ("{ topics: [alarms] }", "mqtt: { qos: 1 }", "set mqtt.qos to 2"),
+        ("{ topics: [alarms] }", "mqtt: { bridgedBrokers: 2 }", "set mqtt.qos to 2"),
+        ("{ topics: [alarms] }", "sweep: { mqtt.qos: [2, 0] }", "set mqtt.qos to 2"),
         ("[{ count: 3, qos: 2 }, { topics: [$share/all/alarms] }]", "", "set mqtt.qos to 2"),
         ("{ qos: 0 }", f"faults: [{crash('1s')}]", "set traffic.subscribers[].qos to 2"),
         ("{ qos: 0 }", "", None),
@@ -123,7 +124,8 @@ def test_subscribers_with_a_lower_qos_get_a_warning(subscribers, rest, hint):
 def test_the_hint_for_a_lower_qos_prevents_the_loss(tmp_path):
     scenario = parse(
         "network: { fidelity: message }\n"
-        "traffic: { duration: 1min, publishers: { interval: 5s, qos: 1 } }\n"
+        "traffic:\n"
+        "  { duration: 1min, publishers: { interval: 5s, qos: 1 }, subscribers: { topics: ['#'] } }\n"
         f"faults: [{crash('10s', '40s', 'subscriber1')}]\n"
     )
     (warning,) = scenario.diagnostics

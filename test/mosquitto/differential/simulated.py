@@ -124,6 +124,7 @@ def _network(case: Case) -> dict[str, Any]:
 def _mqtt(case: Case) -> dict[str, Any]:
     mqtt: dict[str, Any] = {
         "config": "mosquitto.conf",
+        "notSimulated": [],  # the comparison shows whether such an option matters
         "mosquitto": case.release,
         "protocolVersion": case.version,
         "reconnectDelay": "0s",
