@@ -58,11 +58,40 @@ IsSaidAlready(const Diagnostic& unused, const Diagnostic& other)
 bool
 DescribesSystem(const ScenarioKey& key)
 {
+    if (key.GetName().ends_with(".fidelity")) // it says how the system is simulated
+    {
+        return false;
+    }
     const auto hasKey = [&key](const char* map) { return IsWithin(key.GetName(), map); };
     return std::ranges::any_of(key.GetFactors(), &KeyFactor::isCost) ||
            std::ranges::any_of(
                std::array{"network", "hosts", "crypto", "mqtt.bridge", "authentication.transport"},
                hasKey);
+}
+
+/// @return whether an unknown name is in an entry of links, hosts or cells that has no other node.
+bool
+SelectsNoNode(const Diagnostic& unknown, const ScenarioPoint& point)
+{
+    const auto isUnknown = [&](const std::string& glob) {
+        return std::ranges::any_of(point.GetDiagnostics(), [&](const Diagnostic& warning) {
+            return warning.code == unknown.code && warning.value == glob;
+        });
+    };
+    for (const std::string list : {"network.links", "hosts", "wifi"})
+    {
+        if (!IsWithin(RemoveBrackets(unknown.key), list))
+        {
+            continue;
+        }
+        return std::ranges::any_of(point.GetEntries(list), [&](const ScenarioFields& entry) {
+            const auto globs =
+                entry.Find("nodes") ? entry.GetTexts("nodes") : std::vector<std::string>();
+            return std::ranges::contains(globs, unknown.value) &&
+                   std::ranges::all_of(globs, isUnknown);
+        });
+    }
+    return false;
 }
 
 /// @return whether a point's own warning says that a part of the described system is left out.
@@ -73,7 +102,7 @@ LeavesSystemOut(const Diagnostic& warning, const ScenarioPoint& point)
     const auto* key = ScenarioSchema::Find(ToSchemaName(name));
     if (warning.code == DiagnosticCode::UNKNOWN_NODE)
     {
-        return IsWithin(name, "wifi") || (key && DescribesSystem(*key)) || IsWithin(name, "hosts");
+        return SelectsNoNode(warning, point);
     }
     if (warning.code != DiagnosticCode::NO_EFFECT || !key || name == "traffic.subscribers")
     {
