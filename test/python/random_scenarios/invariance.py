@@ -114,7 +114,8 @@ def draw(source: random.Random) -> Steady:
 
 
 def _run(settings: Settings, run: int = 1) -> il.Result:
-    return il.run(il.Scenario.parse(to_yaml(settings)), run)
+    stored = il.Scenario.parse(to_yaml(settings)).to_yaml()  # which may have unused values
+    return il.run(il.Scenario.parse(stored), run)
 
 
 def _check(result: il.Result, condition: str) -> gate.Check:

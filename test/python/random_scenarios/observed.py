@@ -99,7 +99,8 @@ def find_faults(number: int) -> list[str]:
 def _run(settings: Settings) -> pd.DataFrame:
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")
-        return il.run(settings).telemetry
+        stored = il.Scenario.of(settings).to_yaml()  # which may have a late fault
+        return il.run(il.Scenario.parse(stored)).telemetry
 
 
 def _name_fates(rows: pd.DataFrame) -> pd.Series[str]:

@@ -18,6 +18,7 @@ from pathlib import Path
 
 import iotledger as il
 from iotledger._base import effort
+from iotledger._base.formats import RESULT_FORMAT
 from iotledger._runs.workers import tuned_environment
 
 from . import advice, answers, capacities, devices, grown, measured, relieved, results, swept, traced, varied, worker
@@ -79,6 +80,8 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
         if not quick:
             print(f"a scenario is too large to be judged: it needs about {expected:.0f} s of CPU time", flush=True)
         return ""
+    if scenario.core.find_unhonored():  # a stored scenario may have them, and must run too
+        text = f"format: {RESULT_FORMAT}\n{text}"
     seconds = CPU_SECONDS / 4 if quick else CPU_SECONDS
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
