@@ -5,7 +5,6 @@
 mosquitto's.
 """
 
-from pathlib import Path
 
 import pytest
 
@@ -14,7 +13,6 @@ from iotledger import cli
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
-ROOT = Path(__file__).resolve().parents[2]
 EVERYONE = [{"name": "{node}", "password": "key-of-{node}", "nodes": "*"}]
 
 
@@ -157,7 +155,7 @@ def test_without_a_limit_a_client_needs_no_keep_alive(limit):
     assert fates(il.run(fleet({"keepAlive": "0s", "mosquitto": "2.0.12", **limit}, 1))) == {"": 5}
 
 
-def test_passwords_are_stored_only_where_the_manual_says(tmp_path, capsys):
+def test_passwords_are_neither_printed_nor_stored(tmp_path, capsys):
     (tmp_path / "s.yaml").write_text(
         "mqtt: { users: [{ name: a, password: hunter2, nodes: '*' }], "
         "credentials: [{ nodes: publisher1, password: hunter3 }] }\n"
@@ -173,8 +171,7 @@ def test_passwords_are_stored_only_where_the_manual_says(tmp_path, capsys):
         for path in (tmp_path / "out").rglob("*")
         if path.is_file() and b"hunter" in path.read_bytes()
     }
-    assert stored == {"scenario.yaml", "manifest.json"}
-    assert all(name in (ROOT / "doc" / "mqtt.rst").read_text(encoding="utf-8") for name in stored)
+    assert not stored
 
 
 @pytest.mark.parametrize(

@@ -7,6 +7,7 @@ import gzip
 import hashlib
 import re
 import socket
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ import yaml
 
 import iotledger as il
 from iotledger import cli
+from test_cpp_results import PROGRAM
 
 SECRET = "S3cr3t"
 PLANT = """\
@@ -93,6 +95,14 @@ def test_no_file_of_a_command_has_a_password(line, capfd):
 def test_no_file_of_a_single_run_or_its_trace_has_a_password():
     result = il.run("plant.yaml", out="out")
     il.trace(result).write("out/traces")
+
+    assert not find_leaks("out")
+
+
+def test_no_file_of_the_cpp_program_has_a_password():
+    swept = "sweep.mqtt.users[0].password=[S3cr3t-a, S3cr3t-b]"
+
+    subprocess.run([PROGRAM, "plant.yaml", swept, "--out=out"], check=True, capture_output=True)
 
     assert not find_leaks("out")
 

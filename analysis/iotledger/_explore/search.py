@@ -348,7 +348,7 @@ def explore(
     source = None
     if isinstance(scenario, (str, os.PathLike)):
         source = places.find_scenario(Path(scenario))
-    search = Search(Scenario.of(scenario, devices), source, seed, worst or "")
+    search = Search(Scenario._to_run(scenario, devices), source, seed, worst or "")
     steps = Steps(sys.stderr) if progress else None
     folder = None if out is None else Path(out)
     exploration = search.run(folder, schedules, seconds, jobs, executor, steps)
