@@ -15,7 +15,6 @@ import iotledger as il
 ROOT = Path(__file__).resolve().parents[2]
 TRAFFIC = {"traffic.publishers": {"interval": "1s"}}
 WHOLE = {**TRAFFIC, "network.fidelity": "message"}
-LARGE = {**WHOLE, "traffic.publishers": {"payload": "100KB"}}
 ROUND = {
     "label": "a",
     "operation": "CreateAsset",
@@ -39,18 +38,6 @@ QUEUE = {
     "platform.applications": {"service": "map", "data": "queue"},
 }
 RADIO = {"network.fidelity": "message", "network.link.profile": "802.15.4"}
-LOSSY = {"network.fidelity": "message", "network.link.loss": 0.05}
-PACKET_END = {"nodes": "publisher*", "loss": 0.05, "fidelity": "packet"}
-
-MIXED = {
-    "network.fidelity": "message",
-    "traffic.publishers": [{"payload": "50B", "topic": "a"}, {"payload": "200KB", "topic": "b/c"}],
-    "traffic.subscribers": [{"topics": ["a"]}, {"topics": ["b/+"]}],
-}
-
-
-def lossy(node):
-    return {"network.links": [{"nodes": node, "loss": 0.01}]}
 
 
 def sites(*sensors):
@@ -90,17 +77,6 @@ def fault(node, at=10, until=0, type="crash"):
 
 # A word of the warning; a scenario that has it; and a change after which it has none.
 RULES = [
-    ("recovery from loss", {**LARGE, "network.link.loss": 0.01}, {"network.fidelity": "packet"}),
-    (
-        "acknowledgements occupy",
-        {**WHOLE, "network.link.duty": 0.01},
-        {"network.fidelity": "packet"},
-    ),
-    (
-        "acknowledgements occupy",
-        {**LARGE, "network.link.rate": "1Mbps", "network.link.downRate": "50kbps"},
-        WHOLE,
-    ),
     (
         "shared radio",
         {
@@ -140,44 +116,9 @@ RULES = [
         {"platform.applications.interval": "1min"},
     ),
     (
-        "recovery from loss",
-        {**LOSSY, **scheme(size="60KB", transport="tcp")},
-        {"authentication.transport": "udp"},
-    ),
-    (
-        "recovery from loss",
-        {**LARGE, "network.links": [PACKET_END]},
-        {"network.links": [PACKET_END, {"nodes": "broker", "fidelity": "packet"}]},
-    ),
-    (
-        "recovery from loss",
-        {
-            **LARGE,
-            **LOSSY,
-            "network.fidelity": "packet",
-            "network.links": [{"nodes": "broker", "fidelity": "message"}],
-        },
-        {"network.links": [{"nodes": "subscriber1", "fidelity": "message"}]},
-    ),
-    (
-        "recovery from loss",
-        {**LARGE, "faults": [{**fault("publisher1", type="degrade"), "loss": 0.05}]},
-        {"faults": [{**fault("publisher1", type="degrade"), "maxRate": "1Mbps"}]},
-    ),
-    (
-        "receive window",
-        {"traffic.publishers.payload": "10MB", "network.link": {"rate": "1Gbps", "delay": "20ms"}},
-        {"network.link.rate": "1Mbps"},
-    ),
-    (
         "paging",
         {**scheme(), "network.links": [{"nodes": "server1", "profile": "nb-iot"}]},
         {"network.links": [{"nodes": "sensor1", "profile": "nb-iot"}]},
-    ),
-    (
-        "NAT for UDP",
-        {**scheme(), "network.links": [{"nodes": "server1", "natTimeout": "1min"}]},
-        {"network.links": [{"nodes": "sensor1", "natTimeout": "1min"}]},
     ),
     ("shared radio", {**RADIO, **scheme(30), **sites(30)}, sites(15, 15)),
     (
@@ -185,9 +126,6 @@ RULES = [
         {**RADIO, **scheme(30, "1KB"), "network.link.profile": "nb-iot"},
         sites(30),
     ),
-    ("recovery from loss", {**MIXED, **lossy("publisher2")}, lossy("publisher1")),
-    ("recovery from loss", {**MIXED, **lossy("subscriber2")}, lossy("subscriber1")),
-    ("recovery from loss", {**MIXED, **lossy("broker")}, lossy("publisher1")),
     (
         "anchor peers",
         {**LEDGER, "fabric.organizations": organizations(2, 2)},
@@ -343,11 +281,11 @@ def test_only_a_scenario_that_depends_on_an_omission_is_warned(word, settings, c
 
 def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
     (tmp_path / "s.yaml").write_text(
-        "traffic: { publishers: { payload: 100KB } }\nsweep:\n"
-        "  network.fidelity: [packet, message]\n  network.link.loss: [0, 0.01, 0.1]\n"
+        "traffic: { publishers: { count: 100, payload: 100B, interval: 1s } }\nsweep:\n"
+        "  network.fidelity: [packet, message]\n  network.link.profile: [wifi, 802.15.4]\n"
     )
     (line,) = omissions(il.Scenario.load(tmp_path / "s.yaml"))
-    assert "s.yaml:4: network.link.loss: not simulated: " in line
+    assert "s.yaml:4: network.link.profile: not simulated: " in line
 
 
 def test_a_sweep_of_a_group_is_warned_once():
@@ -433,11 +371,9 @@ def test_a_timeout_below_a_tls_handshake_or_a_service_is_warned_of():
 
 
 @pytest.mark.long
-def test_only_the_shipped_scenario_with_a_shared_machine_is_warned():
+def test_no_shipped_scenario_is_warned():
     found = {
         path.name: omissions(il.Scenario.load(path))
         for path in sorted(ROOT.glob("scenarios/*.yaml"))
     }
-    (warning,) = found.pop("one-network.yaml")
-    assert "hosts.edge.shared: not simulated: a loopback interface" in warning
     assert len(found) > 40 and not any(found.values()), found
