@@ -76,6 +76,7 @@ class Search:
         @param source the scenario's file, if it has one @param quantity empty: none
         @throws ValueError, or what a module of the user's raises
         """
+        scenario.core.refuse_unhonored()
         if scenario.axes or scenario.repetitions > 1:
             warnings.warn("explore ignores the sweep, and searches in run 1", stacklevel=4)
         self._scenario = scenario = scenario.at_point({})
