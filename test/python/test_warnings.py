@@ -124,8 +124,8 @@ def test_subscribers_with_a_lower_qos_get_a_warning(subscribers, rest, hint):
 def test_the_hint_for_a_lower_qos_prevents_the_loss(tmp_path):
     scenario = parse(
         "network: { fidelity: message }\n"
-        "traffic:\n"
-        "  { duration: 1min, publishers: { interval: 5s, qos: 1 }, subscribers: { topics: ['#'] } }\n"
+        "traffic: { duration: 1min, publishers: { interval: 5s, qos: 1 },\n"
+        "           subscribers: { topics: ['#'] } }\n"
         f"faults: [{crash('10s', '40s', 'subscriber1')}]\n"
     )
     (warning,) = scenario.diagnostics
