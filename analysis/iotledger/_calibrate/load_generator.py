@@ -52,10 +52,11 @@ class Sample:
     tls_records: int
 
 
-def run(workload: Workload, no_delay: bool = True) -> Sample:
+def run(workload: Workload, no_delay: bool = True, windows: int = 1) -> Sample:
     """Run a workload, with the broker and the generator on separate cores if there are two.
 
     @param no_delay whether both have TCP_NODELAY
+    @param windows multiplies the telemetry messages in flight
     @throws LoadError, MosquittoError
     """
     allow_files(workload.publishers + workload.subscribers)
@@ -66,7 +67,7 @@ def run(workload: Workload, no_delay: bool = True) -> Sample:
         with Mosquitto(config, first_listener=listener) as broker:
             os.sched_setaffinity(broker.pid, {broker_processor})
             request = {"port": broker.port, "pid": broker.pid, **_describe(workload)}
-            request["no_delay"] = no_delay
+            request.update(no_delay=no_delay, window=windows * workload.window)
             command = ["taskset", "--cpu-list", str(generator_processor), str(_find_program())]
             result = json.loads(execute(command, json.dumps(request), str(workload)))
     read, written = result.pop("read"), result.pop("written")

@@ -44,6 +44,7 @@ def add_parser(commands: Commands) -> None:
             "fabric-reports",
             "fabric-large",
             "tcp",
+            "stock",
             "storm",
             "fidelity",
             "theory",
@@ -59,7 +60,8 @@ def add_parser(commands: Commands) -> None:
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
         "of a real Fabric network; fabric-reports: published Caliper reports of another machine, "
         "before and after calibration; fabric-large: published peak throughputs of Fabric on large "
-        "machines; tcp: Linux TCP over slow and lossy links; storm: "
+        "machines; tcp: Linux TCP over slow and lossy links; stock: the default settings against "
+        "an unconfigured mosquitto with Paho clients; storm: "
         "measurements of many clients reconnecting at once to a real mosquitto broker, with and "
         "without countermeasures; authentication: schemes and TLS handshakes on Linux's sockets, "
         "under load; fidelity: generated scenarios and a small version of every "
@@ -74,7 +76,8 @@ def add_parser(commands: Commands) -> None:
         "--measure",
         action="store_true",
         help="measure this machine, instead of using the recorded runs. For 'reproduce broker', "
-        "this takes about five minutes; for 'reproduce authentication', about fifteen, and "
+        "this takes about five minutes; for 'reproduce stock', about four; for "
+        "'reproduce authentication', about fifteen, and "
         "needs root",
     )
     reproduce.add_argument(
@@ -147,6 +150,7 @@ def execute(options: argparse.Namespace) -> int:
         key_level,
         mqtt,
         private_data,
+        stock,
         storm,
         tcp,
         transfers,
@@ -163,8 +167,10 @@ def execute(options: argparse.Namespace) -> int:
         raise BadInput(
             "reproduce: --seeds and --only apply only to 'theory', 'overload' and 'capacity'"
         )
-    if options.measure and options.what not in ("broker", "authentication"):
-        raise BadInput("reproduce: --measure applies only to 'broker' and 'authentication'")
+    if options.measure and options.what not in ("broker", "stock", "authentication"):
+        raise BadInput(
+            "reproduce: --measure applies only to 'broker', 'stock' and 'authentication'"
+        )
     if options.measure:
         require_linux(f"reproduce {options.what} --measure")
     if options.measure and options.what == "authentication" and not places.DRIVER.is_file():
@@ -237,6 +243,9 @@ def execute(options: argparse.Namespace) -> int:
         code = _reproduce(out, lambda: transfers.run(out, options.jobs))
         if code == DONE:
             code = _reproduce(out, lambda: tcp.run(out, options.jobs))
+    if code == DONE and options.what in ("stock", "all"):
+        out = options.out / ("stock-measured" if options.measure else "stock")
+        code = _reproduce(out, lambda: stock.run(out, options.measure))
     if code == DONE and options.what in ("storm", "all"):
         out = options.out / "storm"
         code = _reproduce(out, lambda: storm.run(out, options.jobs))

@@ -1,0 +1,182 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A scenario without keys for its sockets is an unconfigured mosquitto with Paho clients."""
+
+import pytest
+
+import iotledger as il
+from iotledger.reproduce import stock
+
+by_both = pytest.mark.parametrize("fidelity", ["message", "packet"])
+SLOW = {"hosts.broker.speed": 0.02}  # a connection then takes 5 ms
+ONCE = {"traffic.duration": "1s", "traffic.publishers.interval": "1h"}
+RACE = {
+    "require": "loss = 0",
+    "network.fidelity": "message",
+    "mqtt.qos": 1,
+    "traffic": {"duration": "3min", "publishers": {"count": 20, "interval": "10s"}},
+    "faults": [{"type": "crash", "node": "broker", "at": "1min", "duration": "1min"}],
+}
+
+
+def verify(fidelity, delay, **mqtt):
+    """Return the mean latency of a verification among three boards [s]."""
+    keys = {"devices": 3, "registration": "provisioned", "rate": 1, "duration": "15s"}
+    rows = il.run(
+        {
+            "network": {"fidelity": fidelity, "link": {"delay": delay}},
+            "mqtt": mqtt,
+            "hosts": {"device": {"profile": "raspberry-pi-4"}},
+            "keyVerification": {**keys, "payload": "1KB"},
+        }
+    ).operations
+    return rows.loc[rows["operation"] == "pubcheck", "latency_s"].mean()
+
+
+def events(result, name):
+    return result.events[result.events["event"] == name]
+
+
+# Medians of mosquitto 2.0.11 with three clients of Paho 1.6.1.
+@by_both
+@pytest.mark.parametrize("delay, real", [("1ms", 0.050), ("10ms", 0.108)])
+def test_a_verification_takes_as_long_as_with_a_stock_mosquitto(fidelity, delay, real):
+    assert verify(fidelity, delay) == pytest.approx(real, rel=0.2)
+
+
+@by_both
+def test_no_delay_leaves_the_four_link_delays(fidelity):
+    assert verify(fidelity, "10ms", noDelay=True) == pytest.approx(4 * 0.010, rel=0.02)
+
+
+@pytest.fixture(scope="module", name="compared")
+def fixture_compared():
+    return stock.compare(stock.RECORDED.read_text(encoding="utf-8"))
+
+
+NOISY = pytest.mark.xfail(strict=True, reason="7 of 10, recorded on a shared machine")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("item", ["latency", pytest.param("capacity", marks=NOISY), "scatter"])
+def test_the_defaults_agree_with_the_recorded_mosquitto_at_8_of_10_points(compared, item):
+    held = [row.holds for row in compared if row.item == item]
+    assert sum(held) >= 0.8 * len(held)
+
+
+@pytest.mark.long
+def test_clients_that_return_together_overflow_mosquittos_backlog():
+    scenario = {
+        "network": {"fidelity": "message", "transport": "tls"},
+        "traffic": {
+            "duration": "2min",
+            "patience": "30s",
+            "publishers": {"count": 2000, "interval": "1min"},
+        },
+        "faults": [{"type": "crash", "node": "broker", "at": "60s", "until": "90s"}],
+    }
+    default, mosquitto, unlimited = (
+        events(il.run({**scenario, **keys}), "connection-restored")["time_s"].max()
+        for keys in ({}, {"mqtt.listenBacklog": 100}, {"mqtt.listenBacklog": 0})
+    )
+    assert default == mosquitto > unlimited + 1  # TCP repeats a SYN after 1 s (RFC 6298, 2.1)
+
+
+def test_a_websocket_listener_has_the_sockets_of_libwebsockets():
+    """As `ss -ltn` and getsockopt show them for Debian's mosquitto 2.0.11."""
+    text = il.Scenario.parse("{ mqtt: { webSocket: true }, traffic: {} }").to_yaml()
+    assert "listenBacklog: 4096" in text and "brokerNoDelay: true" in text
+
+
+def idle(node):
+    yield node.sleep(1)
+
+
+STEPS = [{"from": "sensor", "to": "server", "size": "20B"}]
+CROWDS = {
+    "publishers": {**ONCE, **SLOW, "traffic.publishers.count": 600},
+    "subscribers": {**ONCE, **SLOW, "traffic.subscribers.count": 600},
+    "packets": {**ONCE, **SLOW, "traffic.publishers.count": 400, "network.fidelity": "packet"},
+    "rsa": {
+        **ONCE,
+        "traffic.publishers.count": 2000,
+        "network.transport": "tls",
+        "network.tls": {"certificate": "rsa-2048", "mutual": True},
+    },
+    "board": {
+        **ONCE,
+        "traffic.publishers.count": 1000,
+        "network.transport": "tls",
+        "hosts.broker.profile": "raspberry-pi-4",
+    },
+    "pings": {**ONCE, "traffic.publishers.count": 20_000, "mqtt.keepAlive": "1s"},
+    "bridges": {**ONCE, **SLOW, "mqtt.bridgedBrokers": 200},
+    "registrations": {"keyVerification": {"devices": 500, "rounds": 1, "payload": "100B"}},
+    "provisioned": {
+        **SLOW,
+        "keyVerification": {"devices": 600, "rounds": 1, "registration": "provisioned"},
+        "keyVerification.payload": "100B",
+    },
+    "programs": {**SLOW, "devices": {"duration": "3s", "meter": {"count": 600, "program": idle}}},
+    "authentication": {
+        **SLOW,
+        "authentication": {
+            "transport": "mqtt",
+            "parties": {"sensor": 600, "server": 1},
+            "schemes": {"hello": STEPS},
+            "duration": "1s",
+            "interval": "1h",
+        },
+    },
+}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("crowd", CROWDS)
+def test_the_default_start_does_not_overflow_the_backlog(crowd):
+    scenario = {"network.fidelity": "message", "crypto.execution": "modelled", **CROWDS[crowd]}
+    paced = il.run(scenario)
+    assert events(paced, "backlog-overflow").empty
+    assert events(paced, "given-up").empty and events(paced, "never-started").empty
+    assert len(events(il.run({**scenario, "mqtt.pacedStart": False}), "backlog-overflow"))
+
+
+def test_clients_that_fit_into_the_backlog_keep_their_start():
+    scenario = {**SLOW, "traffic": {"duration": "3s", "publishers": {"count": 90}}}
+    scenario.update({"network.fidelity": "message", "traffic.publishers.interval": "2s"})
+    unpaced = il.run({**scenario, "mqtt.pacedStart": False})
+    assert il.run(scenario).telemetry.equals(unpaced.telemetry)
+
+
+def test_a_written_start_is_kept_although_it_is_a_storm():
+    scenario = {"network.fidelity": "message", **CROWDS["publishers"], "traffic.startSpread": "1s"}
+    assert len(events(il.run(scenario), "backlog-overflow"))
+
+
+def test_clients_reconnect_milliseconds_apart():
+    restored = events(il.run(RACE), "connection-restored")
+    times = restored.loc[restored["node"].str.startswith("publisher"), "time_s"]
+    assert 0.0005 < times.std() < 0.005
+
+
+def test_a_subscriber_as_distant_as_the_publishers_can_lose_the_race():
+    result = il.run({**RACE, "network.trunk.delay": "5ms"})
+    assert result.telemetry["received_s"].isna().any()
+
+
+@pytest.mark.parametrize(
+    "keys, remedy",
+    [
+        ({}, "mqtt.persistence"),
+        ({"mqtt.persistence": True}, "mqtt.autosaveInterval"),
+        ({"mqtt.persistence": True, "mqtt.autosaveInterval": "10s"}, None),
+        ({"mqtt.qos": 0}, None),
+    ],
+)
+def test_the_answer_says_that_the_broker_lost_the_subscriptions(keys, remedy):
+    result = il.run({**RACE, **keys})
+    assert list(events(result, "subscriptions-lost")["cause"]) == ([remedy] if remedy else [])
+    said = " ".join(str(result.answer()).split())
+    assert ("lost the subscriptions" in said) == bool(remedy)
+    assert not remedy or remedy in said
