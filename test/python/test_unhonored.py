@@ -186,6 +186,16 @@ def test_a_run_that_misses_a_fault_does_not_pass(tmp_path):
     assert code == 1 and "ended before the fault crash of broker" in " ".join(printed.split())
 
 
+def test_a_workload_that_ends_before_its_fault_does_not_pass():
+    text = FABRIC.replace("fixed-rate, opts: { tps: 10 }", "fixed-load") + LOSS
+    scenario = il.Scenario.parse(text + CRASH.replace("broker", "orderer1"))
+
+    with pytest.warns(il.ScenarioWarning, match="no crash at 600s"):
+        answer = il.run(scenario).answer
+
+    assert not answer.passed and "No: run 1 ended before the fault crash" in answer.text
+
+
 def test_a_run_that_ends_during_an_outage_is_judged():
     crash = "faults: [{ type: crash, node: publisher1, at: 4min, until: 2h }]\ntimeLimit: 6min\n"
 

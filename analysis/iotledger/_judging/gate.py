@@ -47,6 +47,7 @@ class Check:
     awaits_trials: bool = False  # whether it is a capacity that an unfinished sweep still lacks
     further: Finding | None = None  # what the further runs for a doubt have shown about it
     offered: float = math.nan  # if it is the throughput of an open loop: the offered rate [1/s]
+    missed: str = ""  # the fault that a run ended before, for which the clause has no value
 
     @property
     def judged(self) -> float:

@@ -127,7 +127,7 @@ def _without_fault(check: Check, run: int, reason: str) -> Check:
     """Return the check of a point that has missed a fault, and so cannot show that it passes."""
     if check.is_capacity or (check.fails and not check.caveat):
         return check
-    return Check(check.clause, math.nan, run, f"{check.clause.text}: {reason}")
+    return Check(check.clause, math.nan, run, f"{check.clause.text}: {reason}", missed=reason)
 
 
 def _name(check: Check) -> str:

@@ -134,7 +134,7 @@ def tell(check: Check, tables: Tables, point: int) -> str:
     """Return a clause such as `the loss is 3.46 %, against the limit of 1 %`."""
     clause = check.clause
     if check.error:
-        return f"{clause.text} was not measured"
+        return check.missed or f"{clause.text} was not measured"
     if check.overload and check.pooled and (overload := find_overload(tables, point)):
         return f"{overload_sentences.describe(overload)} ({tell_runs(tables, point)})"
     if check.fails_by_overload:
