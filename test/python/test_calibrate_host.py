@@ -517,7 +517,7 @@ def test_key_generation_follows_the_scaled_private_operation(tmp_path):
     ):
         (tmp_path / "speed.txt").write_text(f"version: 3.0.2\n{text}\n")
         arguments = ["--speed", str(tmp_path / "speed.txt"), "-o", str(tmp_path / "board.yaml")]
-        assert cli.main(["calibrate", *arguments]) == 0
+        assert cli.main(["calibrate", "--replace", *arguments]) == 0
         assert "library: OpenSSL 3.0.2" in (tmp_path / "board.yaml").read_text()
         host = HostCosts(tmp_path / "board.yaml")
         keygen, private = (Operation(name, 2048) for name in ("rsa-keygen", "rsa-oaep-decrypt"))

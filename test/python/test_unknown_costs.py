@@ -50,7 +50,10 @@ def folder(tmp_path, monkeypatch):
 
 def calibrate(text, *arguments):
     Path("board.txt").write_text(text)
-    assert cli.main(["calibrate", "--speed", "board.txt", "-o", "board.yaml", *arguments]) == 0
+    assert (
+        cli.main(["calibrate", "--speed", "board.txt", "-o", "board.yaml", "--replace", *arguments])
+        == 0
+    )
     return str(Path("board.yaml").absolute())
 
 

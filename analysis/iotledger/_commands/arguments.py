@@ -70,10 +70,10 @@ def add_allow_code(command: argparse.ArgumentParser) -> None:
     )
 
 
-def check_replace(options: argparse.Namespace, *outputs: Path) -> None:
+def check_replace(may_replace: bool, *outputs: Path) -> None:
     """Raises BadInput if one of the files to write exists, unless the command has --replace."""
     for output in outputs:
-        if os.path.lexists(output) and not options.replace:
+        if os.path.lexists(output) and not may_replace:
             raise BadInput(f"{output}: the file exists; choose another with -o, or add --replace")
 
 

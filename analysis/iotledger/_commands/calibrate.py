@@ -155,11 +155,11 @@ def execute(options: argparse.Namespace) -> int:
     output = options.output or Path(f"{kind}-{machine}.yaml")
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
-    check_replace(options, output)
     if options.speed:
         base = BASE if options.base is None else options.base
-        calibrate_host.convert(options.speed[0], output, base)
+        calibrate_host.convert(options.speed[0], output, base, options.replace)
         return DONE
+    check_replace(options.replace, output)
     paths = {"openssl": options.openssl, "extend": options.extend}
     keywords: dict[str, str | float] = {name: str(path) for name, path in paths.items() if path}
     if options.duration:

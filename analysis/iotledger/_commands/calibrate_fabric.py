@@ -134,7 +134,7 @@ def _check_output(options: argparse.Namespace) -> Path:
         raise BadInput(
             f"{output}: expected a new file or a cost profile to replace, got another file"
         )
-    check_replace(options, output, *_name_error_files(output))
+    check_replace(options.replace, output, *_name_error_files(output))
     return output
 
 

@@ -24,6 +24,7 @@ from .._calibrate.host_costs import (
     list_operations,
 )
 from .._calibrate.speed_profile import SpeedProfile
+from .arguments import check_replace
 from .common import simulator
 from .errors import BadInput, one_line, printable, unwritable, warn
 
@@ -46,10 +47,11 @@ def measure(path: str, progress: Callable[[str, float], None], **options: Any) -
     simulator().calibrate(path, report, **options)
 
 
-def convert(file: Path, output: Path, base: str) -> None:
+def convert(file: Path, output: Path, base: str, may_replace: bool) -> None:
     """Write the profile for an output of `openssl speed`, and describe it.
 
     @param base the name or path of the profile that supplies unknown costs
+    @param may_replace whether the command has --replace
     """
     simulator()
     try:
@@ -69,6 +71,7 @@ def convert(file: Path, output: Path, base: str) -> None:
         with replacing(output) as draft:
             draft.write_text(profile.to_yaml(output.stem, file.name), encoding="utf-8")
             HostCosts(draft).mean(Operation("sha-256"))  # the simulator checks the whole file
+            check_replace(may_replace, output)
     except ValueError as error:
         raise BadInput(f"{file}: {without_place(error)}") from None
     except OSError as error:
