@@ -106,6 +106,7 @@ def test_the_corrected_cost_is_charged():
         "crypto: { operations: { ec-p256-multiply: 1ms } }\n"
         "hosts: { sensor: &own { operations: { ec-p256-multiply: 2ms } }, server: *own }\n"
         + SCHEME,
+        "network: { links: [{ nodes: [publisher1, publisher7], delay: 1s }] }\n" + TRAFFIC,
         "mqtt: { autosaveInterval: 9s }\n" + TRAFFIC,  # mosquitto ignores it too
         "mqtt: { qos: 1 }\nsweep: { authentication.transport: [udp, mqtt] }\n" + SCHEME,
         "network: { tls: { mutual: true } }\nsweep: { network.transport: [tcp, tls] }\n" + TRAFFIC,
@@ -193,13 +194,16 @@ def test_a_workload_that_ends_before_its_fault_does_not_pass():
     with pytest.warns(il.ScenarioWarning, match="no crash at 600s"):
         answer = il.run(scenario).answer
 
-    assert not answer.passed and "No: run 1 ended before the fault crash" in answer.text
+    assert answer.passed == {1: False}
+    assert "No: run 1 ended before the fault crash" in answer.text
 
 
 def test_a_run_that_ends_during_an_outage_is_judged():
     crash = "faults: [{ type: crash, node: publisher1, at: 4min, until: 2h }]\ntimeLimit: 6min\n"
 
-    assert il.run(il.Scenario.parse(crash + TRAFFIC + "require: median latency < 1s")).answer.passed
+    result = il.run(il.Scenario.parse(crash + TRAFFIC + "require: median latency < 1s"))
+
+    assert result.answer.passed == {1: True}
 
 
 def test_a_misspelled_cost_of_a_device_program_is_refused_after_the_run():
