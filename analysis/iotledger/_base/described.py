@@ -1455,8 +1455,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "taken from raspberry-pi-4. Otherwise empty."),
             "origin": (
                 "text", "",
-                "Where the cost comes from: measured, published or estimated. It is missing if the profile lacks "
-                "this remainder, so that no time was charged."),
+                "Where the cost comes from: measured, published, estimated, or user for a row that you wrote into"
+                " a profile. It is missing if the profile lacks this remainder, so that no time was charged."),
         },
     },
     "checks": {
@@ -1483,8 +1483,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "The operation as the program named it, such as sha-256(1KB). Empty for plain times."),
             "origin": (
                 "text", "",
-                "Where its cost comes from: measured, published or estimated (as the profile states), or given "
-                "(by the scenario or the program)."),
+                "Where its cost comes from: measured, published or estimated (as the profile states), user (a row"
+                " that you wrote into a profile), or given (by the scenario or the program)."),
             "count": ("integer", "", "How often it was computed."),
             "mean_s": ("real", "s", "Its mean CPU time on a core of speed 1."),
         },
@@ -1997,7 +1997,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "result from the simulation of its cell."),
             "jitter_s": ("real", "s", "Standard deviation of the link's delay."),
             "duty": ("real", "", "Fraction of time in which each node may transmit."),
-            "fidelity": ("text", "", "Level of detail of the link: packet or message."),
+            "fidelity": (
+                "text", "",
+                "Level of detail of the link: packet or message. It is also packet if some connection of the "
+                "nodes may need packets by network.autoPackets."),
             "radio_energy": (
                 "integer", "",
                 "1 if the link's profile or Wi-Fi cell has energy figures, and 0 otherwise."),
@@ -2055,6 +2058,10 @@ TABLES: dict[str, dict[str, Any]] = {
             "arrival_rate": (
                 "real", "1/s",
                 "Long-run rate of each node's arrivals, with the pauses between bursts. Empty if it is unknown."),
+            "board_assumed": (
+                "integer", "",
+                "1 if the nodes have the CPU times of host_profile because the scenario gives their host neither "
+                "a profile nor a speed, and they are devices. Otherwise 0."),
         },
     },
     "operations": {
@@ -2159,7 +2166,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Where the value comes from: profile, built-in or written. A written value that equals the "
                 "profile's or the built-in value counts as that value."),
-            "profile": ("text", "", "Name of the profile that gives the value. Empty for other sources."),
+            "profile": (
+                "text", "",
+                "Name of the profile that gives the value, or of the assumed board to which a host's speed "
+                "refers. Otherwise empty."),
             "factor": (
                 "text", "",
                 "Name under which iot-ledger sensitivity varies the parameter. Rows with the same name are varied"
@@ -2451,8 +2461,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "time_s": ("real", "s", "Sum of their median times, at the host's speed."),
             "origin": (
                 "text", "",
-                "Where the cost comes from: measured, published or estimated for the profile, or given by the "
-                "scenario."),
+                "Where the cost comes from: measured, published or estimated for the profile, user for a row that"
+                " you wrote into it, or given by the scenario."),
             "profile": ("text", "", "Name of the host's profile."),
             "library": (
                 "text", "",
@@ -3268,10 +3278,12 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "nat-timeout": {
-        "meaning": "The node's NAT dropped an idle TCP connection.",
+        "meaning": (
+            "The node's NAT dropped an idle TCP connection, or the first UDP datagram to the node since its "
+            "mapping expired."),
         "fields": {
-            "peer": "The other end of the connection.",
-            "seconds": "How long the connection had been idle.",
+            "peer": "The other end of the connection, or the datagram's sender.",
+            "seconds": "The NAT's timeout.",
         },
     },
     "never-started": {
@@ -3528,6 +3540,17 @@ EVENTS: dict[str, dict[str, Any]] = {
         "meaning": "The camera's stream ended.",
         "fields": {
             "cause": "The reason.",
+        },
+    },
+    "subscriptions-lost": {
+        "meaning": (
+            "A broker has restarted without the persistent sessions of subscribers. It drops the messages that "
+            "arrive before they have subscribed again."),
+        "fields": {
+            "count": "Number of sessions.",
+            "cause": (
+                "The key that would have kept them: mqtt.persistence, or mqtt.autosaveInterval if they were newer"
+                " than the last save."),
         },
     },
     "sybil-accepted": {
