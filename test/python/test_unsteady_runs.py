@@ -73,6 +73,7 @@ def bursty(interval):
     return {
         **MESSAGES,
         "hosts.broker.speed": 0.002,
+        "mqtt.noDelay": True,
         "results.interval": interval,
         "traffic.duration": "100s",
         "traffic.publishers": {**publishers, "burstLength": "2s", "pause": "8s"},
@@ -85,7 +86,8 @@ def telemetry(seconds, publishers, **keys):
 
 def full_window(seconds):
     publishers = {"interval": "10.4ms", "payload": "50B"}
-    return telemetry(seconds, publishers, **{"mqtt.qos": 1, "network.link.delay": "105ms"})
+    keys = {"mqtt.qos": 1, "mqtt.noDelay": True, "network.link.delay": "105ms"}
+    return telemetry(seconds, publishers, **keys)
 
 
 def one_camera(seconds):
@@ -114,19 +116,11 @@ def said(found):
 @pytest.mark.parametrize(
     "first, second, condition, reason",
     [
-        (
-            backlog("60s"),
-            backlog("240s"),
-            "p95 work latency < 25s",
-            "a queue is still growing",
-        ),
         (rate_limited(60), rate_limited(240), "loss < 1%", "only the burst allowance"),
         (rate_limited(90), rate_limited(360), "loss < 8%", "confidence interval"),
         (crashing(200), crashing(260), "max outage.heard < 30s", "the load ends 10."),
         (bursty("20s"), bursty("100ms"), "max broker cpu < 40%", "results.interval"),
         (bursty("20s"), bursty("100ms"), "max broker.cpu < 40%", "results.interval"),
-        (full_window(20), full_window(80), "p95 latency < 500ms", "a queue is still growing"),
-        (one_camera(30), one_camera(120), "max latency < 10s", "a queue is still growing"),
         (late(100, DELAYED), late(400, DELAYED), "p95 latency < 1s", "confidence interval"),
         (late(110, FROZEN), late(400, FROZEN), "loss < 20%", "confidence interval"),
         pytest.param(
@@ -138,14 +132,11 @@ def said(found):
         ),
     ],
     ids=[
-        "backlog",
         "burst",
         "late loss",
         "cut recovery",
         "peak",
         "peak of a row",
-        "slow growth",
-        "one publisher",
         "lasting delay",
         "lasting loss",
         "pipeline",
@@ -156,6 +147,22 @@ def test_a_verdict_that_changes_was_called_unreliable(first, second, condition, 
 
     assert before.is_met != after.is_met
     assert reason in before.sentences[0].partition("(unreliable: ")[2]
+
+
+@pytest.mark.parametrize(
+    "scenario, condition",
+    [
+        (backlog("60s"), "p95 work latency < 25s"),
+        (full_window(20), "p95 latency < 500ms"),
+        (one_camera(30), "max latency < 10s"),
+    ],
+    ids=["backlog", "slow growth", "one publisher"],
+)
+def test_a_growing_queue_fails_before_it_reaches_the_limit(scenario, condition):
+    found = answer(scenario, condition)
+
+    (check,) = found.checks[1]
+    assert check.clause.holds(check.value) and found.failed and not found.judgments[1].doubt
 
 
 def test_the_utilization_of_a_rate_limit_is_the_rate_over_the_limit():
@@ -178,7 +185,7 @@ def test_senders_that_wait_for_a_dead_broker_do_not_show_a_small_loss():
     assert note in " ".join(il.compare(a, b).answer().sentences)
 
 
-def test_the_verdict_names_its_unreliable_point_and_the_cause_of_its_failing_one(tmp_path):
+def test_the_verdict_names_its_overloaded_point_and_the_cause_of_the_failures(tmp_path):
     sensors = {"count": 3, "interval": "160ms", "qos": 1}
     scenario = {
         **MESSAGES,
@@ -190,7 +197,7 @@ def test_the_verdict_names_its_unreliable_point_and_the_cause_of_its_failing_one
 
     found = il.sweep(scenario, out=tmp_path, jobs=1).answer
 
-    assert "?" in found.marks[1] and found.failed == [2]
+    assert "overloaded" in found.marks[1] and found.failed == [1, 2]
     assert "(action drop)" in found.failures[0] and found.bottleneck.startswith("with action ")
 
 
