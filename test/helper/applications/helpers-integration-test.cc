@@ -133,8 +133,8 @@ traffic: {duration: 10s, publishers: {interval: 100ms, qos: 1, payload: 3000B, t
     MqttBrokerHelper().Install(servers.Get(0));
     MqttSubscriberHelper subscriber(broker, "#");
     subscriber.SetAttribute("Qos", UintegerValue(1));
-    // Without a HostProfileHelper, a publisher gets the same board.
     subscriber.Install(servers.Get(1));
+    // Without a HostProfileHelper, a publisher gets the same board.
     MqttPublisherHelper publisher(broker, "a/b");
     publisher.SetAttribute("Qos", UintegerValue(1));
     publisher.SetAttribute("PayloadSize", UintegerValue(3000));
