@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 import iotledger as il
+from iotledger._sensitivity.catalog import Catalog
 
 PROFILES = Path(__file__).resolve().parents[2] / "profiles"
 PI, SERVER = "raspberry-pi-4", "x86-server"
@@ -262,7 +263,7 @@ def test_a_client_of_the_ledger_is_charged_a_given_cost_once(profile: str) -> No
         {
             **KEYS,
             "keyVerification.protocol": "sscp",
-            "keyVerification.topics.count": 1,
+            "keyVerification.topics": {"count": 1, "subscribersPerTopic": "all"},
             "crypto.topicRsaBits": 1024,
         },
         {**SCHEME, "authentication.scheme": "tls"},
@@ -283,3 +284,10 @@ def test_each_operation_that_a_run_charges_can_be_given(scenario: Keys) -> None:
 
     assert not [warning for warning in result.diagnostics if warning.code.label == "unused-cost"]
     assert result.charges.empty
+
+
+def test_a_sensitivity_study_keeps_the_assumed_board_when_it_varies_its_speed() -> None:
+    catalog = Catalog(il.Scenario.of(SCHEME))
+    factor = catalog.named("hosts.sensor.speed", ["2"], catalog.defaults(False))
+
+    assert factor.change("2").settings == {"hosts.sensor.profile": PI, "hosts.sensor.speed": "2"}
