@@ -118,6 +118,10 @@ AddKeyOperations(const ScenarioPoint& point, bool isBroker, ProgramOperations& o
         operations.ofAnyLength.insert("sha-256");
         operations.named.insert({"ecdsa-p256-keygen", "ecdsa-p256-sign", "ecdsa-p256-verify"});
     }
+    if (isBroker)
+    {
+        operations.named.insert("ecdsa-p256-keygen"); // of the key that would sign digests
+    }
     if (isBroker && !hasTopicKeys)
     {
         return;
