@@ -12,7 +12,9 @@ from test_omissions import LEDGER, QUEUE, TRAFFIC, fault, round_with
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
-LOAD_AVERAGES = {"traffic": {"duration": "2s", "subscribers": {"topics": ["$SYS/broker/load/#"]}}}
+LOAD_AVERAGES = {
+    "traffic": {"publishers": {"count": 1}, "subscribers": {"topics": ["$SYS/broker/load/#"]}}
+}
 LARGE_RECORDS = {"service": "map", "data": "queue", "payload": "500KB", "interval": "1s"}
 REMOVED = [fault("orderer3", 1, 30), fault("orderer3", 5, type="remove-consenter")]
 CASES = {

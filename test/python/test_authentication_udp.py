@@ -359,7 +359,7 @@ def test_fragments_that_all_arrive_get_no_warning(fidelity):
 
 @long
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
-@pytest.mark.parametrize("memory", [2**20, 0])
+@pytest.mark.parametrize("memory", [2**19, 0])
 def test_incomplete_datagrams_fill_the_receivers_memory_for_30_s(fidelity, memory):
     """Linux, ip-sysctl.rst: ipfrag_high_thresh and ipfrag_time. A fragment takes 2,346 B."""
     keys = {"network.fidelity": fidelity, "network.link.loss": 0.05}
@@ -367,7 +367,7 @@ def test_incomplete_datagrams_fill_the_receivers_memory_for_30_s(fidelity, memor
 
     result = run(exchange("0s", "4096B"), 70, keys, interval="1s", duration="60s", udp=udp)
 
-    arrives = 0.95**2  # a packet, over two links
+    arrives = 0.95  # a packet; only the sensor's link loses any
     held = 3 * arrives - 3 * arrives**3  # fragments that a request of three leaves behind
     admitted = 2 * memory / 2346 / held if memory else 70 * 60
     assert count_successes(result) == pytest.approx(admitted * arrives**4, rel=0.15)
