@@ -195,7 +195,7 @@ def test_a_workload_that_ends_before_its_fault_does_not_pass():
         answer = il.run(scenario).answer
 
     assert answer.passed == {1: False}
-    assert "No: run 1 ended before the fault crash" in answer.text
+    assert "No: run 1 ended before the fault crash" in answer.sentences[0]
 
 
 def test_a_run_that_ends_during_an_outage_is_judged():
