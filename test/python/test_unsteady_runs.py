@@ -73,7 +73,6 @@ def bursty(interval):
     return {
         **MESSAGES,
         "hosts.broker.speed": 0.002,
-        "mqtt.noDelay": True,
         "results.interval": interval,
         "traffic.duration": "100s",
         "traffic.publishers": {**publishers, "burstLength": "2s", "pause": "8s"},
