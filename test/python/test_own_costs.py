@@ -46,7 +46,7 @@ def test_a_row_of_the_user_is_not_called_published(origin):
 
     origins = read_origins(result)
     assert (origins["tls-client-full"], origins["x25519-derive"]) == ("user", "published")
-    (board,) = (cost for cost in result.trust.costs if "board" in cost.title)
+    (board,) = (cost for cost in result.answer.trust.costs if "board" in cost.title)
     assert board.from_user == ["tls-client-full"]
     methods = re.sub(r"\s+", " ", str(result.methods()))
     assert "given by the user for board" in methods and "published for board" not in methods
