@@ -48,7 +48,7 @@ def test_a_row_of_the_user_is_not_called_published(origin):
     assert (origins["tls-client-full"], origins["x25519-derive"]) == ("user", "published")
     (board,) = (cost for cost in result.answer.trust.costs if "board" in cost.title)
     assert board.from_user == ["tls-client-full"]
-    methods = re.sub(r"\s+", " ", str(result.methods()))
+    methods = re.sub(r"\s+", " ", result.methods)
     assert "given by the user for board" in methods and "published for board" not in methods
     assert "Its costs of tls-client-full were given by the user" in methods
 
