@@ -35,7 +35,6 @@ struct StartingClients
     std::map<std::string, double> groups; //!< their number by section or role
     double all{0};
     double assigned{0}; //!< those that may all have the same broker
-    double withKeys{0}; //!< those that register a public key as soon as they have connected
 
     void Add(const std::string& group, double count, bool isAssigned = false)
     {
@@ -68,12 +67,10 @@ CountStartingClients(const ScenarioPoint& point)
     {
         clients.Add("subscriber", group);
     }
-    clients.withKeys = count("keyVerification.devices");
-    clients.Add("keyVerification", clients.withKeys);
+    clients.Add("keyVerification", count("keyVerification.devices"));
     for (const auto& group : point.GetEntries("devices"))
     {
         clients.Add("devices", group);
-        clients.withKeys += group.FindText("keys") == "true" ? group.GetNumber("count") : 0;
     }
     if (point.Has("platform.gateways"))
     {
@@ -83,7 +80,6 @@ CountStartingClients(const ScenarioPoint& point)
             for (const auto& group : point.GetEntries("platform." + role + "s"))
             {
                 clients.Add(point.Has("keyVerification") ? "keyVerification" : role, group);
-                clients.withKeys += group.GetNumber("count");
             }
         }
     }
@@ -97,10 +93,6 @@ CountStartingClients(const ScenarioPoint& point)
     }
     const double bridges = std::max<std::size_t>(point.GetEntries("mqtt.bridges").size(), 1);
     clients.Add("broker", count("mqtt.bridgedBrokers") * bridges, true);
-    if (point.FindText("keyVerification.registration") != "together")
-    {
-        clients.withKeys = 0;
-    }
     return clients;
 }
 
@@ -109,7 +101,6 @@ struct StartCosts
 {
     double connection{0}; //!< with the client's subscriptions
     double ping{0};
-    double delivery{0};
 };
 
 /// @return [s] of a server's full TLS handshake. It has the operations that TlsCosts charges.
@@ -172,8 +163,6 @@ EstimateStartCosts(const ScenarioPoint& point, const HostPlacement& host)
     const Time read = profile.GetCost(CryptoOperation::SOCKET_READ, SMALL_PACKET, 0.5);
     const Time write = profile.GetCost(CryptoOperation::SOCKET_WRITE, SMALL_PACKET, 0.5);
     const Time ping = broker.GetPingCost() + read + write;
-    const Time delivery =
-        broker.GetDeliveryCost(MqttBrokerProfile::Load::BUSY, point.GetCount("mqtt.qos")) + write;
     Time connection = point.GetTime("mqtt.acceptCost") + broker.GetConnectCost() + read + write +
                       SUBSCRIBES * (ping + broker.GetSubscribeCost());
     if (!point.GetEntries("mqtt.users").empty())
@@ -182,20 +171,12 @@ EstimateStartCosts(const ScenarioPoint& point, const HostPlacement& host)
     }
     const bool hasTls = point.GetText("network.transport") == "tls";
     const double handshake = hasTls ? EstimateServerHandshake(point, profile) : 0;
-    return {(connection.GetSeconds() + handshake) / host.speed,
-            ping.GetSeconds() / host.speed,
-            delivery.GetSeconds() / host.speed};
+    return {(connection.GetSeconds() + handshake) / host.speed, ping.GetSeconds() / host.speed};
 }
 
-/// How long all clients take to connect [s].
-struct StartWindow
-{
-    double connections{0};
-    double announcements{0}; //!< in addition, for the keys that clients register
-};
-
+/// @return [s] that all clients take to connect
 /// @param brokers that share the clients, each with a core of its own
-StartWindow
+double
 FindStartWindow(const ScenarioPoint& point,
                 const StartingClients& clients,
                 const StartCosts& costs,
@@ -207,18 +188,11 @@ FindStartWindow(const ScenarioPoint& point,
     const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds();
     const double pings = keepAlive > 0 ? served * costs.ping / keepAlive : 0;
     const double share = UTILIZATION * std::max(1 - pings, LEAST_FREE);
-    // The key of the last device goes to all others. If the broker collects keys, it is enough
-    // that half a backlog of clients arrives during one announcement.
-    double deliveries = clients.withKeys * clients.withKeys / brokers;
-    if (deliveries > 0 && !point.GetTime("keyVerification.announceInterval").IsZero())
-    {
-        deliveries /= std::max(point.GetNumber("mqtt.listenBacklog") / 4, 1.0);
-    }
-    return {served * costs.connection / share, deliveries * costs.delivery / share};
+    return served * costs.connection / share;
 }
 
-/// @return the window that the slowest broker needs.
-StartWindow
+/// @return [s] that the slowest broker needs.
+double
 FindStartWindow(const ScenarioPoint& point, const StartingClients& clients)
 {
     std::set<const HostPlacement*> hosts;
@@ -230,15 +204,14 @@ FindStartWindow(const ScenarioPoint& point, const StartingClients& clients)
     const bool isBySite = point.FindText("network.topology.type") == "sites" &&
                           point.FindText("mqtt.brokerChoice") == "site";
     const double bridged = isBySite ? 1 : std::max(point.GetNumber("mqtt.bridgedBrokers"), 1.0);
-    StartWindow longest;
+    double longest = 0;
     for (const auto* host : hosts)
     {
         try
         {
             const auto costs = EstimateStartCosts(point, *host);
             const auto window = FindStartWindow(point, clients, costs, host->shared ? 1 : bridged);
-            longest.connections = std::max(longest.connections, window.connections);
-            longest.announcements = std::max(longest.announcements, window.announcements);
+            longest = std::max(longest, window);
         }
         catch (const std::invalid_argument&)
         {
@@ -266,14 +239,12 @@ StartPace::Read(ScenarioPoint& point)
     {
         return;
     }
-    const auto window = FindStartWindow(point, clients);
-    const double whole = std::min(window.connections + window.announcements, LONGEST);
+    const double whole = std::min(FindStartWindow(point, clients), LONGEST);
     auto& pace = point.GetSettings<StartPace>();
     for (const auto& [group, count] : clients.groups)
     {
         const double share = GROUPS * std::max(count - backlog / GROUPS, 0.0) / clients.all;
-        const double least = group == "keyVerification" ? window.announcements : 0;
-        pace.m_windows[group] = std::min(whole, least + share * whole);
+        pace.m_windows[group] = std::min(share, 1.0) * whole;
     }
     for (const std::string section : {"traffic", "keyVerification"})
     {

@@ -26,7 +26,7 @@ class ScenarioPoint;
  *
  * The clients arrive so slowly that accepting them takes half of the CPU time that pings leave to
  * the busiest broker. The listen backlog then stays short. That time is estimated from the broker's
- * profile, its host, the TLS handshake, the password check and the announcement of keys. Clients
+ * profile, its host, the TLS handshake and the password check. Clients
  * that fit into the backlog together need no pace, and a small group starts sooner than a large
  * one.
  *

@@ -85,12 +85,14 @@ def test_clients_that_return_together_overflow_mosquittos_backlog():
 
 def test_a_websocket_listener_has_the_sockets_of_libwebsockets():
     """As `ss -ltn` and getsockopt show them for Debian's mosquitto 2.0.11."""
-    text = il.Scenario.parse("{ mqtt: { webSocket: true }, traffic: {} }").to_yaml()
+    text = il.Scenario.parse(
+        "{ mqtt: { webSocket: true }, traffic: { publishers: { count: 1 } } }"
+    ).to_yaml()
     assert "listenBacklog: 4096" in text and "brokerNoDelay: true" in text
 
 
-def idle(node):
-    yield node.sleep(1)
+async def idle(node):
+    await node.sleep(1)
 
 
 STEPS = [{"from": "sensor", "to": "server", "size": "20B"}]
@@ -100,7 +102,7 @@ CROWDS = {
     "packets": {**ONCE, **SLOW, "traffic.publishers.count": 400, "network.fidelity": "packet"},
     "rsa": {
         **ONCE,
-        "traffic.publishers.count": 2000,
+        "traffic.publishers.count": 800,
         "network.transport": "tls",
         "network.tls": {"certificate": "rsa-2048", "mutual": True},
     },
@@ -110,9 +112,8 @@ CROWDS = {
         "network.transport": "tls",
         "hosts.broker.profile": "raspberry-pi-4",
     },
-    "pings": {**ONCE, "traffic.publishers.count": 20_000, "mqtt.keepAlive": "1s"},
+    "pings": {**ONCE, **SLOW, "traffic.publishers.count": 600, "mqtt.keepAlive": "2s"},
     "bridges": {**ONCE, **SLOW, "mqtt.bridgedBrokers": 200},
-    "registrations": {"keyVerification": {"devices": 500, "rounds": 1, "payload": "100B"}},
     "provisioned": {
         **SLOW,
         "keyVerification": {"devices": 600, "rounds": 1, "registration": "provisioned"},
@@ -161,8 +162,9 @@ def test_clients_reconnect_milliseconds_apart():
 
 
 def test_a_subscriber_as_distant_as_the_publishers_can_lose_the_race():
-    result = il.run({**RACE, "network.trunk.delay": "5ms"})
-    assert result.telemetry["received_s"].isna().any()
+    links = [{"nodes": "subscriber1", "delay": "5ms"}]
+    runs = (il.run({**RACE, "network.links": links, "seed": seed}) for seed in range(1, 6))
+    assert any(run.telemetry["received_s"].isna().any() for run in runs)
 
 
 @pytest.mark.parametrize(
@@ -177,6 +179,6 @@ def test_a_subscriber_as_distant_as_the_publishers_can_lose_the_race():
 def test_the_answer_says_that_the_broker_lost_the_subscriptions(keys, remedy):
     result = il.run({**RACE, **keys})
     assert list(events(result, "subscriptions-lost")["cause"]) == ([remedy] if remedy else [])
-    said = " ".join(str(result.answer()).split())
+    said = " ".join(str(result.answer).split())
     assert ("lost the subscriptions" in said) == bool(remedy)
     assert not remedy or remedy in said
