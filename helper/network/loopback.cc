@@ -21,8 +21,8 @@ namespace iotledger
 FlowNetwork::LinkSpec
 GetLoopbackLink()
 {
-    // Estimates. The fit of a real Fabric network on one machine has 20 Gbps and 15 us
-    // (scenarios/fabric-validation.yaml), and a ping between two containers takes about 0.1 ms.
+    // Estimates. Our models of real Fabric networks have 20 Gbps and 15 us within one machine
+    // (scenarios/fabric-validation.yaml), and 25 us or more between machines.
     return {DataRate("20Gbps"), MicroSeconds(25), 0};
 }
 

@@ -44,17 +44,18 @@ def get_latencies(settings: Settings) -> Any:
 LEDGER = {
     **MESSAGE,
     "fabric": {"BatchTimeout": "500ms"},
-    "workload.rounds": [make_round("create", "CreateAsset", 20, 5)],
+    "workload.rounds": [make_round("create", "CreateAsset", 100, 5)],
 }
 
 
+@long
 def test_a_radio_goes_to_the_ledgers_clients_alone() -> None:
     radio = {**LEDGER, "network.link.profile": "lte-m"}
     wires = {"network.links": [{"nodes": ["peer*", "orderer*"], "profile": "none"}]}
     assert il.Scenario.of(radio).warnings == []
     latencies = il.run(radio).transactions["latency_s"]
     assert latencies.equals(il.run({**radio, **wires}).transactions["latency_s"])
-    assert latencies.mean() < 1.5
+    assert latencies.mean() == pytest.approx(1.15, rel=0.1)
 
 
 @pytest.mark.parametrize("link", [{"profile": "nb-iot"}, {"duty": 0.1, "delay": "85.5ms"}])
@@ -72,7 +73,8 @@ def test_no_server_gets_the_radio_or_its_nat(link: Settings) -> None:
     servers = ["peer", "orderer", "ca", "queue", "store"]
     delays, nats = get_column(settings, "delay_s"), get_column(settings, "nat_timeout_s")
     assert [delays[role] for role in servers] == pytest.approx([0.005] * 5)
-    assert [role for role, timeout in nats.items() if timeout > 0] == ["provider", "application"]
+    behind_nat = {role for role, timeout in nats.items() if timeout > 0}
+    assert behind_nat == {"client", "provider", "application"}
     former = get_column({**settings, "network.serverRadios": True}, "delay_s")
     assert [former[role] for role in servers] == pytest.approx([0.0855] * 5)
 
@@ -94,12 +96,13 @@ ONE_MACHINE = {
 }
 
 
+@long
 def test_a_read_on_one_machine_crosses_no_wire() -> None:
     def measure(settings: Settings) -> float:
         return float(il.run({**ONE_MACHINE, **settings}).transactions["latency_s"][-20:].mean())
 
     loopback = measure({})
-    assert loopback == pytest.approx(measure({"network.link.delay": "25us"}), rel=0.05)
+    assert loopback == measure({"network.link": {"rate": "20Gbps", "delay": "25us"}})
     for wired in ({"network.link.delay": "5ms"}, {"network.loopback": "never"}):
         assert measure(wired) - loopback == pytest.approx(4 * 0.005, rel=0.05)
 
@@ -112,7 +115,11 @@ EDGE = {
     "traffic": {"duration": "6s", "publishers": {"count": 2, "interval": "1s"}},
     "hosts.box": {"nodes": ["broker", "subscriber1", "publisher1"], "shared": True, "cores": 4},
 }
-SITES = {"type": "sites", "delays": "1ms", "sites": [{"name": "all", "nodes": "*"}]}
+SITES = {
+    "type": "sites",
+    "delays": "0s",
+    "sites": [{"name": "far", "nodes": "publisher2"}, {"name": "near", "nodes": "*"}],
+}
 
 
 def measure_publishers(settings: Settings) -> list[float]:
@@ -121,7 +128,7 @@ def measure_publishers(settings: Settings) -> list[float]:
 
 
 @both_levels
-@pytest.mark.parametrize("topology, trunks", [("star", 1), ("tree", 2), (SITES, 1)])
+@pytest.mark.parametrize("topology, trunks", [("star", 1), ("tree", 2), (SITES, 2)])
 def test_only_traffic_that_leaves_a_machine_crosses_a_link(
     fidelity: str, topology: Any, trunks: int
 ) -> None:
@@ -250,7 +257,7 @@ def test_which_connections_need_packets(needs: Settings, harmless: Settings) -> 
 
 def test_other_connections_stay_at_message_level() -> None:
     nodes = il.Scenario.of({**TRAFFIC, **links(publisher1=0.05)}).nodes
-    assert set(nodes.query("fidelity == 'packet'")["nodes"]) == {"publisher1", "broker"}
+    assert set(nodes.query("fidelity == 'packet'")["names"]) == {"publisher1", "broker"}
     lossy = {**MESSAGE, "network.link.loss": 0.05, **make_scheme("sensor", "server")}
     assert set(get_column(lossy, "fidelity").values()) == {"message"}
     over_tcp = {**lossy, "authentication.transport": "tcp"}
@@ -260,7 +267,7 @@ def test_other_connections_stay_at_message_level() -> None:
 def test_a_loss_that_a_program_adds_is_refused_at_message_level() -> None:
     with il.Simulation(TRAFFIC) as simulation:
         simulation.degrade("publisher1", "1s", loss="1%")
-        with pytest.raises(il.ScenarioError, match="network.fidelity: packet"):
+        with pytest.raises(ValueError, match="network.fidelity: packet"):
             simulation.degrade("publisher1", "1s", loss="5%")
 
 

@@ -32,7 +32,9 @@ def notes(tables: Tables) -> Iterator[str]:
             "connection, and QoS 0 messages are lost."
         )
     if text := tell_nat(tables):
-        yield f"Messages can be late or lost because of {text}; see mqtt.keepAlive."
+        rows = tables.events[tables.events["event"] == "nat-timeout"]
+        remedy = "" if _are_parties(tables, rows) else "; see mqtt.keepAlive"
+        yield f"Messages can be late or lost because of {text}{remedy}."
     if nodes := _unreachable(tables):
         yield (
             f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is "
@@ -75,11 +77,17 @@ def tell_nat(tables: Tables) -> str:
     if rows.empty:
         return ""
     rows = rows[rows["point"] == rows.groupby("point").size().idxmax()]
+    dropped = "mappings" if _are_parties(tables, rows) else "connections"
     return (
-        f"a NAT, which dropped {len(rows):,} {noun(len(rows), 'connections')} of "
+        f"a NAT, which dropped {len(rows):,} {noun(len(rows), dropped)} of "
         f"{name_all(rows['node'].unique(), {})}{tables.tell_place(rows)} after "
         f"{human(rows['seconds'].min(), 's')} without traffic (natTimeout)"
     )
+
+
+def _are_parties(tables: Tables, rows: pd.DataFrame) -> bool:
+    """Whether all rows are of a scheme's parties, which need not use MQTT or connections."""
+    return bool((tables.of_nodes(rows, "section") == "authentication").all())
 
 
 def _has_faults(tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
