@@ -28,6 +28,7 @@ workload:
         rateControl: { type: fixed-rate, opts: { tps: 2 } } }
 """
 QUEUE = """
+approximate: true # a stopped coordinator, and a restart within 9 s
 network: { fidelity: message, link: { rate: 1Gbps, delay: 5ms } }
 crypto: { execution: modelled }
 fabric: { BatchTimeout: 500ms, costs: none }
