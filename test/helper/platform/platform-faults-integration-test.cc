@@ -73,7 +73,7 @@ ListOutcomes(const ScenarioRunFiles& run, double from = 0, double until = 1e9)
 std::string
 MakeQueueScenario(const std::string& queue, const std::string& faults)
 {
-    return LEDGER + "storage: { queue: { " + queue + " } }\n" +
+    return LEDGER + "approximate: true\nstorage: { queue: { " + queue + " } }\n" +
            "platform:\n"
            "  duration: 30s\n"
            "  providers: { services: map }\n"
