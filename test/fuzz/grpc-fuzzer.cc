@@ -34,7 +34,7 @@ GetRemote()
 }
 
 void
-SendInPieces(LoopbackChannel& channel, const uint8_t* data, std::size_t size, std::size_t piece)
+SendInPieces(InMemoryChannel& channel, const uint8_t* data, std::size_t size, std::size_t piece)
 {
     for (std::size_t start = 0; start < size; start += piece)
     {
@@ -57,7 +57,7 @@ FuzzServer(const uint8_t* data, std::size_t size, std::size_t piece)
         stream->SetCloseSendCallback([stream] { stream->End({GrpcCode::OK, ""}); });
     });
     server->Listen(transport, nullptr, PORT);
-    const auto channel = DynamicCast<LoopbackChannel>(
+    const auto channel = DynamicCast<InMemoryChannel>(
         transport->Connect(nullptr, GetRemote(), std::make_shared<StreamFraming>()));
     Simulator::Stop(MilliSeconds(3));
     Simulator::Run();
@@ -69,12 +69,12 @@ void
 FuzzClient(const uint8_t* data, std::size_t size, std::size_t piece)
 {
     auto transport = CreateObject<LoopbackTransport>(MilliSeconds(1));
-    Ptr<LoopbackChannel> channel;
+    Ptr<InMemoryChannel> channel;
     transport->Listen(nullptr,
                       PORT,
                       std::make_shared<StreamFraming>(),
                       [&channel](Ptr<MessageChannel> accepted) {
-                          channel = channel ? channel : DynamicCast<LoopbackChannel>(accepted);
+                          channel = channel ? channel : DynamicCast<InMemoryChannel>(accepted);
                       });
     auto client = CreateObject<GrpcClient>(transport, nullptr, GetRemote(), "server");
     int calls = 3;

@@ -36,7 +36,7 @@ class Peer
 {
   public:
     explicit Peer(Ptr<LoopbackTransport> transport)
-        : m_channel(DynamicCast<LoopbackChannel>(
+        : m_channel(DynamicCast<InMemoryChannel>(
               transport->Connect(nullptr,
                                  InetSocketAddress(Ipv4Address::GetLoopback(), PORT),
                                  std::make_shared<MqttFraming>())))
@@ -59,7 +59,7 @@ class Peer
         return m_isOpen;
     }
 
-    LoopbackChannel& GetChannel()
+    InMemoryChannel& GetChannel()
     {
         return *PeekPointer(m_channel);
     }
@@ -73,7 +73,7 @@ class Peer
         NS_ABORT_MSG_IF(!m_mayBeV3 && !m_mayBeV5, "the broker sent bytes that are no packet");
     }
 
-    Ptr<LoopbackChannel> m_channel;
+    Ptr<InMemoryChannel> m_channel;
     bool m_isOpen{true};
     bool m_mayBeV3{true};
     bool m_mayBeV5{true};

@@ -39,7 +39,7 @@ class World
                             PORT,
                             std::make_shared<MqttFraming>(),
                             [this](Ptr<MessageChannel> channel) {
-                                m_channel = DynamicCast<LoopbackChannel>(channel);
+                                m_channel = DynamicCast<InMemoryChannel>(channel);
                                 channel->SetReceivedCallback([this](const SharedBytes& packet) {
                                     NS_ABORT_MSG_IF(!MqttCodec::Decode(packet, m_version),
                                                     "the client sent bytes that are no packet");
@@ -110,7 +110,7 @@ class World
 
     MqttVersion m_version;
     Ptr<LoopbackTransport> m_transport = CreateObject<LoopbackTransport>(MilliSeconds(1));
-    Ptr<LoopbackChannel> m_channel; //!< the server's end; null: there is no connection
+    Ptr<InMemoryChannel> m_channel; //!< the server's end; null: there is no connection
     Ptr<Node> m_node = CreateObject<Node>();
     Ptr<MqttClient> m_client = CreateObject<MqttClient>();
 };

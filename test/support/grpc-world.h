@@ -155,9 +155,9 @@ class GrpcWorld : public ::testing::Test
     }
 
     /// Opens a channel to the server without a client; what comes goes to raw.
-    Ptr<LoopbackChannel> ConnectRaw()
+    Ptr<InMemoryChannel> ConnectRaw()
     {
-        auto channel = DynamicCast<LoopbackChannel>(
+        auto channel = DynamicCast<InMemoryChannel>(
             transport->Connect(nullptr, GetRemote(), std::make_shared<StreamFraming>()));
         Watch(channel);
         return channel;

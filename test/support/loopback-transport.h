@@ -23,10 +23,10 @@ namespace iotledger
 {
 
 /// One end of an in-memory pipe: what is sent arrives after the transport's delay.
-class LoopbackChannel : public MessageChannel
+class InMemoryChannel : public MessageChannel
 {
   public:
-    LoopbackChannel(Time delay, std::shared_ptr<const MessageFraming> framing, Address peer)
+    InMemoryChannel(Time delay, std::shared_ptr<const MessageFraming> framing, Address peer)
         : m_delay(delay),
           m_assembler(std::move(framing)),
           m_address(peer)
@@ -34,7 +34,7 @@ class LoopbackChannel : public MessageChannel
     }
 
     /// Makes two channels the ends of one pipe.
-    static void Join(Ptr<LoopbackChannel> a, Ptr<LoopbackChannel> b)
+    static void Join(Ptr<InMemoryChannel> a, Ptr<InMemoryChannel> b)
     {
         a->m_peer = b;
         b->m_peer = a;
@@ -51,13 +51,13 @@ class LoopbackChannel : public MessageChannel
             m_waiting.push_back(message);
             return;
         }
-        Later([message](LoopbackChannel& peer) { peer.Receive(message); });
+        Later([message](InMemoryChannel& peer) { peer.Receive(message); });
     }
 
     /// Sends bytes that need not be whole messages; the other end's framing judges them.
     void SendRaw(std::vector<uint8_t> bytes)
     {
-        Later([bytes](LoopbackChannel& peer) { peer.ReceiveRaw(bytes); });
+        Later([bytes](InMemoryChannel& peer) { peer.ReceiveRaw(bytes); });
     }
 
     uint64_t GetBacklog() const override
@@ -69,13 +69,13 @@ class LoopbackChannel : public MessageChannel
     {
         if (!std::exchange(m_isClosing, true))
         {
-            Later([](LoopbackChannel& peer) { peer.HearClose(); });
+            Later([](InMemoryChannel& peer) { peer.HearClose(); });
         }
     }
 
     void Abort() override
     {
-        Later([](LoopbackChannel& peer) { peer.End(CloseReason::RESET); });
+        Later([](InMemoryChannel& peer) { peer.End(CloseReason::RESET); });
         m_isClosing = true;
         m_peer = nullptr;
     }
@@ -106,7 +106,7 @@ class LoopbackChannel : public MessageChannel
 
     void End(CloseReason reason)
     {
-        Ptr<LoopbackChannel> alive(this);
+        Ptr<InMemoryChannel> alive(this);
         m_peer = nullptr;
         m_isClosing = true;
         if (const auto closed = std::exchange(m_closed, nullptr))
@@ -126,7 +126,7 @@ class LoopbackChannel : public MessageChannel
     template <typename Step>
     void Later(Step step)
     {
-        if (Ptr<LoopbackChannel> peer = m_peer)
+        if (Ptr<InMemoryChannel> peer = m_peer)
         {
             Simulator::Schedule(m_delay, [peer, step] { step(*PeekPointer(peer)); });
         }
@@ -134,7 +134,7 @@ class LoopbackChannel : public MessageChannel
 
     void Receive(const SharedBytes& message)
     {
-        Ptr<LoopbackChannel> alive(this);
+        Ptr<InMemoryChannel> alive(this);
         m_lastReceived = Simulator::Now();
         if (m_peer && m_received)
         {
@@ -161,7 +161,7 @@ class LoopbackChannel : public MessageChannel
     {
         if (m_peer)
         {
-            Later([](LoopbackChannel& peer) { peer.End(CloseReason::CLOSED); });
+            Later([](InMemoryChannel& peer) { peer.End(CloseReason::CLOSED); });
             End(CloseReason::CLOSED);
         }
     }
@@ -169,7 +169,7 @@ class LoopbackChannel : public MessageChannel
     Time m_delay;
     MessageAssembler m_assembler;
     Address m_address;
-    Ptr<LoopbackChannel> m_peer; //!< null: ended
+    Ptr<InMemoryChannel> m_peer; //!< null: ended
     bool m_isConnected{false};
     bool m_isClosing{false};
     Time m_lastReceived;
@@ -197,7 +197,7 @@ class LoopbackTransport : public Transport
                                 const Address& remote,
                                 std::shared_ptr<const MessageFraming> framing) override
     {
-        auto near = CreateObject<LoopbackChannel>(m_delay, std::move(framing), remote);
+        auto near = CreateObject<InMemoryChannel>(m_delay, std::move(framing), remote);
         m_channels.push_back(near);
         const uint16_t port = InetSocketAddress::ConvertFrom(remote).GetPort();
         Simulator::Schedule(m_delay, [this, near, port] { Accept(near, port); });
@@ -234,7 +234,7 @@ class LoopbackTransport : public Transport
         AcceptedCallback accepted;
     };
 
-    void Accept(Ptr<LoopbackChannel> near, uint16_t port)
+    void Accept(Ptr<InMemoryChannel> near, uint16_t port)
     {
         const auto listener = m_listeners.find(port);
         if (listener == m_listeners.end())
@@ -243,9 +243,9 @@ class LoopbackTransport : public Transport
                                 [near] { near->End(MessageChannel::CloseReason::REFUSED); });
             return;
         }
-        auto far = CreateObject<LoopbackChannel>(m_delay, listener->second.framing, Address());
+        auto far = CreateObject<InMemoryChannel>(m_delay, listener->second.framing, Address());
         m_channels.push_back(far);
-        LoopbackChannel::Join(near, far);
+        InMemoryChannel::Join(near, far);
         listener->second.accepted(far);
         far->Connected();
         Simulator::Schedule(m_delay, [near] { near->Connected(); });
@@ -253,7 +253,7 @@ class LoopbackTransport : public Transport
 
     Time m_delay;
     std::map<uint16_t, Listener> m_listeners;
-    std::vector<Ptr<LoopbackChannel>> m_channels;
+    std::vector<Ptr<InMemoryChannel>> m_channels;
 };
 
 } // namespace iotledger

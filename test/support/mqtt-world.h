@@ -34,7 +34,7 @@ class RawPeer
 {
   public:
     RawPeer(Ptr<Transport> transport, uint16_t port)
-        : m_channel(DynamicCast<LoopbackChannel>(
+        : m_channel(DynamicCast<InMemoryChannel>(
               transport->Connect(nullptr,
                                  InetSocketAddress(Ipv4Address::GetLoopback(), port),
                                  std::make_shared<MqttFraming>())))
@@ -116,7 +116,7 @@ class RawPeer
     Time closedAt;
 
   private:
-    Ptr<LoopbackChannel> m_channel;
+    Ptr<InMemoryChannel> m_channel;
     uint16_t m_lastId{0};
 };
 

@@ -27,7 +27,7 @@ class ByteClient
 {
   public:
     explicit ByteClient(Ptr<Transport> transport)
-        : m_channel(DynamicCast<LoopbackChannel>(
+        : m_channel(DynamicCast<InMemoryChannel>(
               transport->Connect(nullptr,
                                  InetSocketAddress(Ipv4Address::GetLoopback(), 1883),
                                  std::make_shared<MqttFraming>())))
@@ -76,7 +76,7 @@ class ByteClient
     }
 
   private:
-    Ptr<LoopbackChannel> m_channel;
+    Ptr<InMemoryChannel> m_channel;
     std::vector<uint8_t> m_bytes;
     bool m_closed{false};
 };

@@ -32,7 +32,7 @@ class Wires : public SimpleRefCount<Wires>
         const uint16_t port = IsCut(from, to) ? FIRST_PORT - 1 : FIRST_PORT + to;
         const auto channel =
             pipes->Connect(nullptr, InetSocketAddress(Ipv4Address::GetLoopback(), port), framing);
-        m_standing[std::minmax(from, to)].push_back(DynamicCast<LoopbackChannel>(channel));
+        m_standing[std::minmax(from, to)].push_back(DynamicCast<InMemoryChannel>(channel));
         return channel;
     }
 
@@ -67,7 +67,7 @@ class Wires : public SimpleRefCount<Wires>
     }
 
     std::set<Pair> m_cuts;
-    std::map<Pair, std::vector<Ptr<LoopbackChannel>>> m_standing;
+    std::map<Pair, std::vector<Ptr<InMemoryChannel>>> m_standing;
 };
 
 /// One orderer's end of all wires.

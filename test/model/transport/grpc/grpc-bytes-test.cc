@@ -333,7 +333,7 @@ TEST_F(GrpcBytesTest, NoTruncationAndNoWrongByteFromAServerDisturbsTheClient)
             ++calls;
             Call(Simulator::Now() + MilliSeconds(1), "hello", Seconds(1));
             Simulator::Schedule(MilliSeconds(100), [this, bytes] {
-                DynamicCast<LoopbackChannel>(accepted)->SendRaw(bytes);
+                DynamicCast<InMemoryChannel>(accepted)->SendRaw(bytes);
             });
             Simulator::Schedule(MilliSeconds(200), [this] { client->Close(); });
             Run(Simulator::Now() + MilliSeconds(300));
