@@ -165,6 +165,9 @@ class Scenario:
             self.set(override.key, override.yaml)
         self.overridden = [override.key for override in overrides]
 
+    def refuse_unhonored(self):
+        """Every value here has an effect."""
+
     def __copy__(self):
         return Scenario({**copy.deepcopy(self.data), "sweep": self.sweep}, self.where)
 
