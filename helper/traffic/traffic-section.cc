@@ -16,6 +16,7 @@
 #include "ns3/node-plan.h"
 #include "ns3/offered-load.h"
 #include "ns3/profile-warnings.h"
+#include "ns3/rate-limit-settings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
@@ -43,6 +44,36 @@ const std::string PUBLISHERS = "traffic.publishers";
 const std::string SUBSCRIBERS = "traffic.subscribers";
 const std::string DURATION = "traffic.duration";
 const std::string NODE = "{node}";
+
+/// @return how long a broker's rate limits may hold messages back after the last was published [s].
+double
+EstimateDrain(const ScenarioPoint& point)
+{
+    const auto limits = RateLimitSettings::Read(point).limits;
+    if (!limits)
+    {
+        return 0;
+    }
+    const auto pass = [](double amount, double rate) { return rate > 0 ? amount / rate : 0; };
+    const bool delays = limits->action == "delay";
+    double inbound = 0;  // [s] for the publisher that takes longest
+    double messages = 0; // one subscriber may get all of them
+    double bytes = 0;
+    for (const auto& group : point.Get<TrafficSettings>().publishers)
+    {
+        const double sent = group.CountMessages(point.GetLength(DURATION));
+        const double size = quantity::ParseSize(group.fields.at("payload")).value_or(0);
+        const double each = sent / std::max(group.count, 1U);
+        inbound = std::max({inbound,
+                            pass(delays ? each : 0, limits->publishes),
+                            pass(each * size, limits->bytesIn)});
+        messages += sent;
+        bytes += sent * size;
+    }
+    const double longest = std::max(
+        {inbound, pass(delays ? messages : 0, limits->deliveries), pass(bytes, limits->bytesOut)});
+    return std::max(longest - point.GetTime(DURATION).GetSeconds(), 0.0);
+}
 
 /// @return whether the scenario says nothing of a group of subscribers, except perhaps its size.
 bool
@@ -433,10 +464,6 @@ class TrafficSection : public Section
         RunLength::Add(point,
                        DURATION,
                        {"traffic.startTime", "traffic.startSpread", "traffic.patience"});
-        const auto* start =
-            point.Find("traffic.startTime") ? "traffic.startTime" : "traffic.startSpread";
-        const Time load = point.GetTime(start) + point.GetTime(DURATION);
-        point.GetSettings<RunLength>().AddLoad(DURATION, load.GetSeconds());
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.durations["traffic"] = GetSecondsOf(point, DURATION);
         outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
@@ -483,6 +510,10 @@ class TrafficSection : public Section
                           "messages in " + DURATION + " to all subscribers together");
         work.messages = messages + deliveries;
         point.AddWork(work);
+        const auto* start =
+            point.Find("traffic.startTime") ? "traffic.startTime" : "traffic.startSpread";
+        const Time load = point.GetTime(start) + point.GetTime(DURATION);
+        point.GetSettings<RunLength>().AddLoad(DURATION, load.GetSeconds(), EstimateDrain(point));
         OutlinePublishers(point, reach);
         for (const auto& group : point.GetEntries(PUBLISHERS))
         {

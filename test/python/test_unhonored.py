@@ -157,6 +157,28 @@ def test_an_override_may_leave_a_value_of_the_file_unused():
     assert list_errors(il.Scenario.parse(text).set("authentication.transport", "udp")) == []
 
 
+@pytest.mark.parametrize(
+    "limit, last",
+    [
+        ({"deliveries": 0.05, "action": "delay"}, 60 / 0.05),
+        ({"publishes": 0.05, "action": "delay"}, 30 / 0.05),
+        ({"bytesOut": "50B"}, 60 * 1000 / 50),
+        ({"bytesIn": "50B"}, 30 * 1000 / 50),
+        ({"deliveries": 0.05, "action": "drop"}, 300),
+    ],
+)
+def test_a_fault_may_come_while_a_rate_limit_holds_messages_back(limit, last):
+    """Each of two publishers sends 30 messages. @param last when the last of them passes [s]"""
+    publishers = {"count": 2, "interval": "10s", "payload": "1000B"}
+    plant = {"mqtt.rateLimit": limit, "traffic": {"duration": "5min", "publishers": publishers}}
+
+    def check(at):
+        crash = {"type": "crash", "node": "broker", "at": f"{at}s"}
+        return list_errors(il.Scenario.of({**plant, "faults": [crash]}))
+
+    assert check(0.9 * last) == [] and check(1.1 * last) == ["faults[].at"]
+
+
 def test_an_override_must_not_cut_a_fault_of_the_users_file_off():
     scenario = il.Scenario.parse(CRASH + TRAFFIC.replace("5min", "15min"))
 
