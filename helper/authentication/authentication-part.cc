@@ -458,11 +458,20 @@ class AuthenticationPart : public SimulationPart
                                std::make_shared<HandshakePairing>(*m_recorder)});
         // All servers have the certificate of the first, as the replicas of one service do.
         const auto& service = m_layout->GetNodes(1).front().name;
+        // With the given times, whatever crypto.operationScope is; never iterated.
+        std::map<const CryptoProfile*, std::shared_ptr<const CryptoProfile>> profiles;
         for (auto& [party, environment, local, program] : m_members)
         {
+            auto& profile = profiles[environment.machine.profile.get()];
+            if (!profile)
+            {
+                const auto& given = m_network.description->Get(local.name).host->operations;
+                profile = std::make_shared<CryptoProfile>(
+                    environment.machine.profile->WithGivenCosts(given));
+            }
             const auto crypto = CreateObject<Crypto>();
             crypto->SetAttribute("Execution", StringValue(scenario.GetText("crypto.execution")));
-            crypto->SetProfile(environment.machine.profile);
+            crypto->SetProfile(profile);
             stream += crypto->AssignStreams(stream);
             const auto& subject = local.isDevice ? local.name : service;
             const auto& server =

@@ -322,6 +322,11 @@ DescribeNetwork()
             "CPU times of operations on all hosts, by name: see hosts.*.operations, which "
             "overrides them.").Optional().AsCost("given time of an operation")
             .Needs(ComputedOperation()).Needs(NoOtherCost()),
+        Own("crypto.operationScope", Form::CHOICE, "all",
+            "Where the times of crypto.operations and hosts.*.operations apply. all: wherever "
+            "their operations are charged. own: only in schemes, their rival tls, and node.compute; "
+            "other TLS connections, key verification and the ledger use the profile.")
+            .WithChoices({"all", "own"}).Optional().AsLimit(),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
             "device or broker, applies to all nodes with that role, except those that another "

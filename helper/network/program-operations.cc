@@ -164,6 +164,20 @@ ProgramOperations
 ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, const RoleUse& use)
 {
     ProgramOperations operations{use.operations, {}};
+    const bool isMutual = point.GetFlag("network.tls.mutual");
+    if (use.connections == RoleUse::Connections::TLS) // the rival has listed its flights
+    {
+        const std::string end = nodes.set->isDevice ? "tls-client" : "tls-server";
+        operations.named.insert({end + "-full", end + "-resumed"});
+        if (!nodes.set->isDevice && isMutual)
+        {
+            operations.named.insert("tls-ticket-certificate");
+        }
+    }
+    if (point.FindText("crypto.operationScope") == "own")
+    {
+        return operations;
+    }
     const auto& role = nodes.set->role;
     const bool isBroker = role == "broker";
     const bool usesMqtt = isBroker || nodes.broker;
@@ -174,7 +188,6 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     const bool usesLedger =
         isLedgerServer || isStorageClient || !nodes.ledger.organizations.empty();
     const bool hasTls = point.GetText("network.transport") == "tls";
-    const bool isMutual = point.GetFlag("network.tls.mutual");
 
     // The costs of Fabric's programs include their sockets.
     if (usesMqtt || (usesLedger && (point.Has("storage.queue") || point.Has("storage.streaming"))))
@@ -201,15 +214,6 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     {
         const bool isServer = isLedgerServer || role == "provider" || point.Has("storage.objects");
         AddTlsOperations(point, {true, isServer, isMutual || role != "peer"}, operations);
-    }
-    if (use.connections == RoleUse::Connections::TLS) // the rival has listed its flights
-    {
-        const std::string end = nodes.set->isDevice ? "tls-client" : "tls-server";
-        operations.named.insert({end + "-full", end + "-resumed"});
-        if (!nodes.set->isDevice && isMutual)
-        {
-            operations.named.insert("tls-ticket-certificate");
-        }
     }
     return operations;
 }

@@ -53,6 +53,21 @@ namespace
 constexpr int64_t RADIO_STREAM = (1LL << 62) - 1; //!< the one before those of the links' losses
 constexpr int64_t DEGRADATION_STREAM = 3LL << 61; //!< far behind those
 
+/// @return the hosts, with those given costs that replace the profile's for all their programs.
+std::vector<HostPlacement>
+ListMachinePlacements(const ScenarioPoint& scenario)
+{
+    auto hosts = scenario.Get<NetworkSettings>().hosts;
+    if (scenario.FindText("crypto.operationScope") == "own")
+    {
+        for (auto& host : hosts)
+        {
+            host.operations.clear();
+        }
+    }
+    return hosts;
+}
+
 /// @return a program that runs on the machine of @p node and delays its packets one by one.
 Ptr<Process>
 MakeDelayProgram(const HostHelper& hosts, Ptr<Node> node)
@@ -325,7 +340,7 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       traces(written),
       partition(own ? std::make_shared<Partition>(said, *own) : nullptr),
       description(std::make_shared<NetworkDescription>(said)),
-      hosts(said.Get<NetworkSettings>().hosts),
+      hosts(ListMachinePlacements(said)),
       links(std::make_shared<AccessLinks>(said, RADIO_STREAM - own.value_or(0))),
       topology(MakeTopology(said)),
       flows(HasFidelity(said, "message") ? CreateObject<FlowNetwork>() : nullptr),
