@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 #include <span>
 #include <string_view>
 
@@ -53,6 +54,24 @@ VisitField(ScenarioValue& value, std::string_view key, const FieldVisitor& visit
             VisitField(entry.value, key.substr(dot + 1), visit);
         }
     }
+}
+
+/// @return what follows the key of an axis in @p key: empty if they are the same key, nothing
+/// unless the axis sets that key or a map around it. Both may have *, and the axis brackets.
+std::optional<std::string_view>
+FindKeyBelowAxis(std::string_view key, std::string_view axis)
+{
+    for (const auto part : std::views::split(axis, '.'))
+    {
+        const auto step = std::string_view(part).substr(0, std::string_view(part).find('['));
+        const auto own = key.substr(0, key.find('.'));
+        if (key.empty() || (own != step && own != "*" && step != "*"))
+        {
+            return std::nullopt;
+        }
+        key.remove_prefix(std::min(own.size() + 1, key.size()));
+    }
+    return key;
 }
 
 /// Erases the field at a place. @return whether it was there
@@ -134,9 +153,14 @@ class Migration
     }
 
     /// For a new key: the scenario gets the value that simulates what its release did.
-    /// @param key in a map that the scenario has already @param yaml the value
+    /// @param key which is left out if the scenario lacks its section @param yaml the value
     void AddKey(std::string_view key, const std::string& yaml)
     {
+        if (const auto parent = key.substr(0, key.rfind('.'));
+            parent != key && parent.contains('.'))
+        {
+            AddKey(parent, "{}");
+        }
         VisitField(m_scenario, key, [&yaml](ScenarioValue& map, const std::string& field) {
             if (!map.Find(field))
             {
@@ -145,29 +169,29 @@ class Migration
         });
     }
 
+    /// @return the values that a key has, at any point of the sweep.
+    std::set<std::string> ListValues(std::string_view key)
+    {
+        std::set<std::string> texts;
+        VisitValues(key, [&texts](const ScenarioValue& value) {
+            if (value.IsScalar())
+            {
+                texts.insert(value.text);
+            }
+        });
+        return texts;
+    }
+
     /// @return whether a key has a value, at least at some point of the sweep.
     bool HasValue(std::string_view key, const std::string& text)
     {
-        bool isFound = false;
-        VisitValues(key, [&](const ScenarioValue& value) { isFound |= value.text == text; });
-        return isFound;
+        return ListValues(key).contains(text);
     }
 
-    /// For a key whose default has changed, and that some releases did not store.
-    void KeepOrAddDefault(std::string_view key, const std::string& former)
+    /// @return whether a key has none of @p texts, but another value, at some point of the sweep.
+    bool HasOtherValue(std::string_view key, const std::set<std::string>& texts)
     {
-        AddKey(key, former);
-        KeepDefault(key, former);
-    }
-
-    /// @return whether a key has a value that passes @p test, also at some point of the sweep.
-    bool HasValue(std::string_view key, const std::function<bool(const std::string& text)>& test)
-    {
-        bool has = false;
-        VisitValues(key, [&](ScenarioValue& value) {
-            has = has || (value.IsScalar() && test(value.text));
-        });
-        return has;
+        return !std::ranges::includes(texts, ListValues(key));
     }
 
     /// For a value that is refused today: @p today has the same meaning.
@@ -193,17 +217,11 @@ class Migration
                        std::initializer_list<const char*> idleKeys)
     {
         const auto* found = m_scenario.FindPath(key);
-        if (found && found->text == value)
+        if (!found || found->text != value)
         {
-            EraseIdleKeys(key, ScenarioLocation(found->location), idleKeys);
+            return;
         }
-    }
-
-    /// Erases keys that had no effect, with a warning about @p key.
-    void EraseIdleKeys(const std::string& key,
-                       const ScenarioLocation& location,
-                       std::initializer_list<const char*> idleKeys)
-    {
+        const auto location = found->location;
         std::string erased;
         for (const std::string idleKey : idleKeys)
         {
@@ -289,17 +307,28 @@ class Migration
     /// Visits the values of a key, also those in the sweep.
     void VisitValues(std::string_view key, const std::function<void(ScenarioValue&)>& visit)
     {
-        const auto visitField = [&visit](ScenarioValue& map, const std::string& field) {
-            const auto entry = std::ranges::find(map.entries, field, &ScenarioEntry::key);
-            if (entry != map.entries.end())
+        const auto visitValue = [&visit](ScenarioValue& value) {
+            visit(value);
+            std::ranges::for_each(value.items, visit);
+        };
+        const auto visitField = [&visitValue](ScenarioValue& map, const std::string& field) {
+            for (auto& entry : map.entries)
             {
-                visit(entry->value);
-                std::ranges::for_each(entry->value.items, visit);
+                if (field == "*" || field == entry.key)
+                {
+                    visitValue(entry.value);
+                }
             }
         };
         VisitField(m_scenario, key, visitField);
         VisitField(m_scenario, "sweep.*", [&](ScenarioValue& sweep, const std::string&) {
-            visitField(sweep, std::string(key));
+            for (auto& [axis, location, values] : sweep.entries)
+            {
+                if (const auto rest = FindKeyBelowAxis(key, axis))
+                {
+                    rest->empty() ? visitValue(values) : VisitField(values, *rest, visitField);
+                }
+            }
         });
     }
 
@@ -363,59 +392,110 @@ MigrateFromRelease11(Migration& migration)
     migration.LeaveDefaultsToPoints();
 }
 
-/// Keeps the sockets and the timing of connections that format 1 had.
-void
-KeepConnectionDefaults(Migration& migration)
+/// A value that simulates what format 1 did, and is not the default today.
+struct FormerSetting
 {
-    const auto isTrue = [](const std::string& text) { return text == "true"; };
-    const auto isNotZero = [](const std::string& text) { return text != "0"; };
-    const bool isImported = migration.HasValue("mqtt.config", [](const auto&) { return true; });
-    const bool hasWebSocket = migration.HasValue("mqtt.webSocket", isTrue);
-    migration.KeepDefault("mqtt.noDelay", "true");
-    migration.KeepDefault("mqtt.listenBacklog", "0");
-    if (!isImported) // a mosquitto.conf implied today's defaults
-    {
-        migration.AddKey("mqtt.noDelay", "true");
-        migration.AddKey("mqtt.listenBacklog", "0");
-        migration.AddKey("network.tcp.quickAck", "false");
-    }
-    if (hasWebSocket)
-    {
-        migration.AddKey("mqtt.brokerNoDelay", "false");
-    }
-    migration.AddKey("mqtt.pacedStart", "false");
-    migration.KeepOrAddDefault("mqtt.reconnectJitter", "0s");
-    migration.KeepDefault("devices.startSpread", "1s");
-    if (migration.HasValue("mqtt.bridgedBrokers", isNotZero))
-    {
-        migration.AddKey("mqtt.bridge", "{}");
-        migration.AddKey("mqtt.bridge.reconnectJitter", "0s");
-        if (!migration.HasValue("mqtt.deviations", isTrue) && !isImported)
-        {
-            const bool isListed =
-                migration.HasValue("mqtt.bridges.noDelay", [](const auto&) { return true; });
-            migration.AddKey(isListed ? "mqtt.bridges.noDelay" : "mqtt.bridge.noDelay", "true");
-        }
-    }
+    const char* key;
+    const char* value;
+    bool (*isNeeded)(Migration&){nullptr}; //!< whether a scenario gets the key; without one, all do
+};
+
+/// @return whether the points read a mosquitto.conf. Unless that is swept, its keys are stored.
+bool
+ReadsConfig(Migration& migration)
+{
+    return migration.HasOtherValue("mqtt.config", {"none"});
 }
 
-/// Devices were servers, a host's profile did not decide on the programs that it ran, and only
-/// schemes and device programs were charged given costs.
+/// A mosquitto.conf implied the sockets that are the default today.
+bool
+ReadsNoConfig(Migration& migration)
+{
+    return !ReadsConfig(migration);
+}
+
+bool
+HasBridges(Migration& migration)
+{
+    return migration.HasOtherValue("mqtt.bridgedBrokers", {"0"}) || ReadsConfig(migration);
+}
+
+constexpr FormerSetting SETTINGS_OF_FORMAT_1[]{
+    {"mixSeed", "false"},
+    {"authentication.udp.fragmentMemory",
+     "0B",
+     [](Migration& m) { return m.HasValue("authentication.transport", "udp"); }},
+    {"crypto.operationScope",
+     "own",
+     [](Migration& m) {
+         return !m.ListValues("crypto.operations.*").empty() ||
+                !m.ListValues("hosts.*.operations.*").empty();
+     }},
+    {"crypto.profile", "x86-server"},
+    {"devices.startSpread", "1s"},
+    {"mqtt.bridge.noDelay", // which follows mqtt.noDelay today
+     "true",
+     [](Migration& m) {
+         return HasBridges(m) && m.HasValue("mqtt.noDelay", "false") &&
+                !m.HasValue("mqtt.deviations", "true") && !ReadsConfig(m);
+     }},
+    {"mqtt.bridge.reconnectJitter", "0s", HasBridges},
+    {"mqtt.brokerChoice",
+     "round-robin",
+     [](Migration& m) { return HasBridges(m) && m.HasValue("network.topology.type", "sites"); }},
+    {"mqtt.brokerNoDelay",
+     "false",
+     [](Migration& m) { return m.HasValue("mqtt.webSocket", "true"); }},
+    {"mqtt.listenBacklog", "0", ReadsNoConfig},
+    {"mqtt.noDelay", "true", ReadsNoConfig},
+    {"mqtt.notSimulated", "[]", ReadsConfig},
+    {"mqtt.pacedStart",
+     "false",
+     [](Migration& m) { return m.HasOtherValue("mqtt.listenBacklog", {"0"}) || ReadsConfig(m); }},
+    {"mqtt.rateLimit.storedMessages",
+     "0",
+     [](Migration& m) { return m.HasValue("mqtt.rateLimit.profile", "aws-iot-core"); }},
+    {"mqtt.reconnectJitter", "0s"},
+    {"mqtt.timedSaves",
+     "false",
+     [](Migration& m) { return m.HasValue("mqtt.persistence", "true") || ReadsConfig(m); }},
+    {"mqtt.webSocketStall",
+     "0s",
+     [](Migration& m) {
+         return (m.HasValue("mqtt.webSocket", "true") && m.HasValue("mqtt.deviations", "true")) ||
+                ReadsConfig(m);
+     }},
+    {"network.autoPackets", "false"},
+    {"network.loopback", "never"},
+    {"network.natFiltering", "false"},
+    {"network.serverRadios", "true"},
+    {"network.tcp.quickAck", "false", ReadsNoConfig},
+};
+
+/// Marks the settings of format 1 in a scenario of any format, since a rerun stores them again.
+void
+KeepDefaultsOfFormat1(Migration& migration)
+{
+    for (const auto& setting : SETTINGS_OF_FORMAT_1)
+    {
+        migration.KeepDefault(setting.key, setting.value);
+    }
+    migration.KeepDefault("hosts.*.ledgerSpeed", "1");
+    migration.KeepDefault("hosts.*.microcontroller", "false");
+}
+
+/// A host's profile neither slowed the ledger's programs nor kept a server from running there.
 void
 KeepHosts(Migration& migration)
 {
     const auto& scenario = migration.GetScenario();
-    migration.KeepDefault("crypto.profile", "x86-server");
     constexpr std::string_view SERVERS[]{"broker", "ca", "orderer", "peer", "queue", "store"};
     for (const auto& [name, location, host] : GetField(scenario, "hosts").entries)
     {
         const auto key = "hosts." + name;
-        const auto hasOtherProfile = [&](std::initializer_list<std::string_view> profiles) {
-            const auto isOther = [&](const std::string& text) {
-                return !std::ranges::contains(profiles, text);
-            };
-            return migration.HasValue(key + ".profile", isOther) ||
-                   (!host.Find("profile") && migration.HasValue("crypto.profile", isOther));
+        const auto hasOtherProfile = [&](const std::set<std::string>& profiles) {
+            return migration.HasOtherValue(key + ".profile", profiles) ||
+                   (!host.Find("profile") && migration.HasOtherValue("crypto.profile", profiles));
         };
         if (scenario.Find("fabric") && hasOtherProfile({"x86-server", "epyc-go-1.19"}))
         {
@@ -427,47 +507,22 @@ KeepHosts(Migration& migration)
             migration.AddKey(key + ".microcontroller", "false");
         }
     }
-    if (!scenario.Find("authentication") && !scenario.Find("devices"))
-    {
-        migration.EraseIdleKeys("hosts",
-                                scenario.location,
-                                {"crypto.operations", "hosts.*.operations"});
-    }
 }
 
 /// Format 1 is what releases 1.2.0 and 1.3.0 stored.
 void
 MigrateFromFormat1(Migration& migration)
 {
-    migration.AddKey("mixSeed", "false");
-    if (migration.HasValue("mqtt.persistence", "true"))
-    {
-        migration.AddKey("mqtt.timedSaves", "false");
-    }
-    if (migration.HasValue("mqtt.webSocket", "true") &&
-        migration.HasValue("mqtt.deviations", "true"))
-    {
-        migration.AddKey("mqtt.webSocketStall", "0s");
-    }
-    if (migration.HasValue("mqtt.rateLimit.profile", "aws-iot-core"))
-    {
-        migration.AddKey("mqtt.rateLimit", "{}");
-        migration.AddKey("mqtt.rateLimit.storedMessages", "0");
-    }
     migration.Replace("mqtt.profile", "none", "mosquitto");
-    KeepConnectionDefaults(migration);
-    KeepHosts(migration);
-    if (migration.HasValue("authentication.transport", "udp"))
-    {
-        migration.AddKey("authentication.udp", "{}");
-        migration.AddKey("authentication.udp.fragmentMemory", "0B");
-    }
-    migration.AddKey("mqtt.brokerChoice", "round-robin");
     migration.ReplaceType("fixed-feedback-rate", "documented-feedback-rate");
-    migration.AddKey("network.autoPackets", "false");
-    migration.AddKey("network.loopback", "never");
-    migration.AddKey("network.natFiltering", "false");
-    migration.AddKey("network.serverRadios", "true");
+    for (const auto& [key, value, isNeeded] : SETTINGS_OF_FORMAT_1)
+    {
+        if (!isNeeded || isNeeded(migration))
+        {
+            migration.AddKey(key, value);
+        }
+    }
+    KeepHosts(migration);
 }
 
 /// Each further step raises the format.
@@ -481,7 +536,7 @@ constexpr void (*STEPS[])(Migration&){
 constexpr std::size_t FORMAT_1_STEP = 3;
 
 /// @return the first step for a scenario without a format. @param version as its manifest has it
-std::size_t
+std::optional<std::size_t>
 FindFirstStep(std::string_view version)
 {
     constexpr std::string_view VERSIONS[]{"0.", "1.0.", "1.1.", "1."}; // by step
@@ -492,7 +547,7 @@ FindFirstStep(std::string_view version)
             return step;
         }
     }
-    return std::size(STEPS); // later releases store a format, so the user has written this file
+    return std::nullopt; // later releases store a format, so the user has written this file
 }
 
 /// @return the version in the manifest of the result that has stored a file, if there is one.
@@ -549,7 +604,7 @@ GetScenarioFormat()
 std::vector<Diagnostic>
 MigrateScenario(ScenarioValue& scenario, std::optional<std::string> version)
 {
-    std::size_t first = std::size(STEPS);
+    std::optional<std::size_t> first;
     if (const auto* format = scenario.Find("format"))
     {
         first = ReadFirstStep(*format);
@@ -559,11 +614,16 @@ MigrateScenario(ScenarioValue& scenario, std::optional<std::string> version)
     {
         first = FindFirstStep(*found);
     }
+    if (!first)
+    {
+        return {};
+    }
     Migration migration(scenario);
-    for (const auto step : std::span(STEPS).subspan(first))
+    for (const auto step : std::span(STEPS).subspan(*first))
     {
         step(migration);
     }
+    KeepDefaultsOfFormat1(migration);
     return migration.GetWarnings();
 }
 

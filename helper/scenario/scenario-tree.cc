@@ -361,7 +361,7 @@ bool
 ScenarioTree::IsChosen(const ScenarioFields& map, const std::string& field) const
 {
     const auto* value = map.FindWritten(field);
-    if (!value)
+    if (!value || value->isFormerDefault)
     {
         return false;
     }

@@ -100,7 +100,10 @@ TEST(ScenarioMigration, CostsThatHadNoEffectDoNotChangeTheProfile)
     const auto stored =
         TRAFFIC + "mqtt: { profile: mosquitto, packetCost: 14681ns, deliveryCost: 12346ns }\n";
 
-    EXPECT_EQ(Migrate(stored, "1.0.0").ToYaml(), Parse(TRAFFIC).ToYaml());
+    EXPECT_EQ(Migrate(stored, "1.0.0").ToYaml(),
+              Migrate(TRAFFIC + "mqtt: { profile: mosquitto }\n", "1.0.0").ToYaml());
+    EXPECT_EQ(Migrate(stored, "1.0.0").GetTime("mqtt.packetCost"),
+              Parse(TRAFFIC).GetTime("mqtt.packetCost"));
     EXPECT_EQ(Migrate(stored, "1.1.0").GetTime("mqtt.packetCost"), NanoSeconds(14681));
     EXPECT_EQ(Parse(stored).GetTime("mqtt.packetCost"), NanoSeconds(14681));
 }
