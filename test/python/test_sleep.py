@@ -57,6 +57,13 @@ def test_the_board_is_asleep_booting_or_idle(fidelity):
     assert row.energy_j == pytest.approx(row.sleep_j + row.wake_j + row.idle_j)
 
 
+@FIDELITIES
+def test_closing_sends_the_disconnect_that_nagles_algorithm_holds(fidelity):
+    # SYN, CONNECT, then PUBLISH, DISCONNECT and FIN at once, and their answers.
+    awake = used(il.run(sleepers(fidelity=fidelity, qos=0)))["idle_j"].sum() / 0.1
+    assert awake == pytest.approx(10 * 6 * ONE_WAY, abs=0.05)
+
+
 def test_an_esp32_joins_wifi_with_the_charge_that_its_profile_cites():
     (row,) = used(
         il.run(
@@ -72,7 +79,7 @@ def test_an_esp32_joins_wifi_with_the_charge_that_its_profile_cites():
 
 
 def test_a_batch_needs_one_connection_and_the_last_one_is_sent_too():
-    result = il.run(sleepers(batch=4))
+    result = il.run({**sleepers(batch=4), "mqtt.noDelay": True})
     assert latencies(result) - 0.3 - 5 * ONE_WAY == pytest.approx(
         [30, 20, 10, 0] * 2 + [10, 0], abs=0.003
     )

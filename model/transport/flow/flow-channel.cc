@@ -214,6 +214,10 @@ FlowChannel::Close()
         m_state = State::CLOSING;
         Transmit(0, {}, 0, true);
     }
+    else if (m_state == State::CONNECTED && m_waitingBytes > 0 && !m_noDelay)
+    {
+        PlanPush(0); // Nagle's rule holds nothing back any more
+    }
 }
 
 void
@@ -395,10 +399,11 @@ FlowChannel::Push()
     const uint64_t room = GetRoom();
     // Only the end of what waits goes in a segment that is not full, unless buffers have room for
     // no full one. By Nagle's rule it waits while another such segment is not acknowledged (Linux,
-    // tcp_minshall_check).
+    // tcp_minshall_check), unless it bears the FIN (tcp_nagle_test).
     const uint64_t size = m_settings->segmentSize;
     const auto isSmall = [size](const Flight& flight) { return flight.bytes % size > 0; };
-    const bool isHeld = !m_noDelay && std::any_of(GetFirstFlight(), m_flights.end(), isSmall);
+    const bool isHeld =
+        !m_noDelay && !m_closing && std::any_of(GetFirstFlight(), m_flights.end(), isSmall);
     const uint64_t allowed = std::min(m_waitingBytes, room);
     const uint64_t bytes =
         (m_waitingBytes <= room && !isHeld) || m_flights.empty() ? allowed : allowed / size * size;
@@ -857,7 +862,8 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
         flight.isOdd = waiting % 2 == 1 && !isQuick;
         if (isInteractive)
         {
-            m_interactiveUntil = flight.isOdd && flight.last < NEVER ? flight.last + timeout : NEVER;
+            m_interactiveUntil =
+                flight.isOdd && flight.last < NEVER ? flight.last + timeout : NEVER;
         }
         Steps back = m_lead + m_latency / 2;
         if (network.HasChanged()) // a limit of the rate may have ended by then

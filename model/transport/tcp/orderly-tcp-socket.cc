@@ -42,6 +42,11 @@ OrderlyTcpSocket::Close()
     m_closeOnEmpty = true; // the last data bears the FIN, also when it is sent again
     if (m_txBuffer->TailSequence() > m_tcb->m_highTxMark)
     {
+        if (!GetTcpNoDelay())
+        {
+            SetTcpNoDelay(true); // Nagle's rule spares the segment with the FIN (tcp_nagle_test)
+            SendPendingData(m_connected);
+        }
         return 0;
     }
     m_tcb->m_nextTxSequence = m_tcb->m_highTxMark.Get(); // a retransmission has set it back
