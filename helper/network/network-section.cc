@@ -288,6 +288,10 @@ class NetworkSection : public Section
         network.links = ReadLinks(point);
         network.sites = ReadSites(point);
         point.Attempt({}, [&] { network.delays = ReadDelays(point); });
+        if (network.sites.size() == 1 && network.delays.empty())
+        {
+            network.delays = {{Time()}}; // there is no pair of sites to write a delay for
+        }
         point.Attempt({}, [&] { point.GetSettings<BatterySpecs>() = ReadBatteries(point); });
     }
 

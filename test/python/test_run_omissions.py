@@ -61,7 +61,7 @@ def test_a_single_node_or_separate_sites_share_no_channel():
 def test_modems_at_a_site_may_be_in_different_cells():
     fleet = {**MESSAGE, "network.link.profile": "nb-iot", **sensors(20, 500)}
     assert warned_only_by_the_run(fleet)
-    sites = {"type": "sites", "sites": [{"name": "France", "nodes": "*"}], "delays": "1ms"}
+    sites = {"type": "sites", "sites": [{"name": "France", "nodes": "*"}]}
     assert warned_only_by_the_run({**fleet, "network.topology": sites}) == []
 
 
