@@ -167,7 +167,7 @@ def plant(fidelity="message", subscribers=None, publishers=None, **more):
     ids=["packet", "message", "qos", "bridges", "share"],
 )
 def test_the_ways_of_telemetry_are_those_of_its_links(scenario):
-    rows = il.run(scenario).telemetry
+    rows = il.run({**scenario, "mqtt.noDelay": True}).telemetry
 
     assert len(rows) >= 40
     assert list(rows[PARTS].sum(axis=1, skipna=False)) == pytest.approx(list(rows["latency_s"]))
