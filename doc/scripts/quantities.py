@@ -83,6 +83,9 @@ For `require <ci.rst>`_, these rules apply too:
 * **A latency does not pass by losing its slow operations.** If a clause fails for that reason, the
   table also shows the ``overall`` latency, in which they count as infinite.
 * **A clause fails if its quantity was not measured.** A count of which nothing happened is 0.
+* **A clause fails if a run ended before one of its faults began**, because the run cannot show that
+  the design withstands it. A capacity does not depend on faults. ``find`` stops with an error at
+  such a value.
 * **A queue that keeps growing fails every clause** but those on a throughput or a capacity.
 * **A verdict is marked as unreliable** if `its interval <ci.rst#confidence-intervals>`__
   allows the other one.
