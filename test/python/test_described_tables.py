@@ -56,7 +56,7 @@ workload:
         rateControl: { type: fixed-rate, opts: { tps: 2 } } }
     - { label: too far, operation: ReadAsset, txNumber: 43,
         rateControl: { type: fixed-rate, opts: { tps: 20 } } }
-faults: [{ type: crash, node: leader, at: 2s }, { type: restart, node: orderer1, at: 1h }]
+faults: [{ type: crash, node: leader, at: 2s }, { type: restart, node: orderer1, at: 45s }]
 """,
     "streams": """
 network: { fidelity: message }

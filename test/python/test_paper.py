@@ -29,6 +29,7 @@ def load_study(tmp_path_factory):
         {**BASE, "seed": 7, "hosts": {"device": {"profile": "raspberry-pi-4"}}}
     )
     scenario.set("keyVerification.rounds", 20).set("keyVerification.duration", "2s")
+    scenario.set("mqtt.noDelay", True)  # keeps the waits below a second
     axes = {"keyVerification.rate": [10, 100, 200], "keyVerification.devices": [3, 6]}
     scenario.set("sweep.repetitions", 2)
     return il.sweep(scenario, axes, out=tmp_path_factory.mktemp("load") / "study", jobs=1)

@@ -29,6 +29,7 @@ PLANT = il.Scenario.parse(
     """
 name: plant
 network: { fidelity: message, link: { delay: 5ms }, links: [{ nodes: subscriber1, delay: 5ms }] }
+mqtt: { reconnectJitter: 0s }
 traffic: { duration: 60s, startSpread: 5s, patience: 10s, publishers: { interval: 1000h } }
 faults: [ { type: restart, node: broker, at: 40s } ]
 """
