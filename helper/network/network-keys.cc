@@ -93,6 +93,8 @@ DescribeNetwork()
         },
         {"no effect, because all nodes are at one site",
          "a node belongs to the first site that lists it"}};
+    static const KeyNeed ledger{[](const ValueContext& value) { return value.point.Has("fabric"); },
+                                {"no effect without a ledger", "for other programs, set speed"}};
     static const KeyNeed computation{[](const ValueContext& value, const NodeDescription& nodes) {
                                          const bool isGuest =
                                              nodes.set->role == "guest" && value.point.Has("serve");
@@ -349,7 +351,7 @@ DescribeNetwork()
             "Speed of the ledger's programs on the host, relative to the machine of fabric.costs. "
             "It leaves cryptography as it is, and hosts.*.speed applies in addition. Default: 1 on "
             "a server; on a board, the time of a server's socket calls divided by the board's.")
-            .Optional().AsLimit(),
+            .Optional().Needs(ledger).AsLimit(),
         Structure("hosts.*.operations", Shape::FREE, "a map such as { puf: 0.12ms }",
             "CPU times of operations by name. They add to those of the host's profile, or override "
             "them wherever they are charged: in schemes, device programs, TLS, key verification "
