@@ -431,8 +431,6 @@ constexpr FormerSetting SETTINGS_OF_FORMAT_1[]{
          return !m.ListValues("crypto.operations.*").empty() ||
                 !m.ListValues("hosts.*.operations.*").empty();
      }},
-    {"crypto.profile", "x86-server"},
-    {"devices.startSpread", "1s"},
     {"mqtt.bridge.noDelay", // which follows mqtt.noDelay today
      "true",
      [](Migration& m) {
@@ -480,6 +478,8 @@ KeepDefaultsOfFormat1(Migration& migration)
     {
         migration.KeepDefault(setting.key, setting.value);
     }
+    migration.KeepDefault("crypto.profile", "x86-server");
+    migration.KeepDefault("devices.startSpread", "1s");
     migration.KeepDefault("hosts.*.ledgerSpeed", "1");
     migration.KeepDefault("hosts.*.microcontroller", "false");
 }
