@@ -288,6 +288,7 @@ def test_the_packets_of_an_earlier_message_are_a_queue():
 
     scenario = {
         "network": {**telemetry("packet")["network"]},
+        "mqtt": {"noDelay": True},
         "devices": {"duration": "5s", "a": {"program": burst}},
     }
     path = il.trace(il.run(scenario), scenario=scenario)
@@ -343,6 +344,7 @@ def test_the_name_of_a_grpc_call_stays_off_other_traffic(requests):
 def test_attacks_without_an_event_at_their_begin_are_faults():
     result = il.run(
         {
+            "format": 2,  # only a stored scenario can have the fault that never begins
             "network": {"fidelity": "message"},
             "crypto": {"execution": "modelled"},
             "keyVerification": {"devices": 3, "rounds": 1},
@@ -532,7 +534,7 @@ def test_the_command_writes_three_files_and_leaves_the_result_as_it_is(study, ca
     index = rows["latency_s"].idxmax()
 
     selection = ["--slowest", "--table", "publishes", "--point", "2", "--run", "2"]
-    assert cli.main(["trace", str(study), *selection]) == 0
+    assert cli.main(["trace", str(study), *selection, "--allow-code"]) == 0
 
     lines = capsys.readouterr().out.splitlines()
     assert f"publishes:{index} of plant, delay 50ms, run 2" in lines[1]
@@ -558,7 +560,8 @@ def test_seeded_rows_of_python_devices_add_up(study):
 
     for index in random.Random(3).sample(list(rows.index), 3):
         check_whole(
-            il.trace(study, f"deliveries:{index}"), *rows.loc[index, ["sent_s", "latency_s"]]
+            il.trace(study, f"deliveries:{index}", allow_code=True),
+            *rows.loc[index, ["sent_s", "latency_s"]],
         )
 
 

@@ -16,9 +16,11 @@ from iotledger._subjects import tables
 from iotledger.reproduce import known_answers, known_families, theory
 
 MESSAGE_LEVEL = {"network": {"fidelity": "message"}}
+UNMIXED = {"mixSeed": False}  # for a seed that was chosen for what it draws
 # An M/D/1/10 queue at 83 % load, which loses 0.63 %. With this seed, the run loses nothing.
 LIMITED = {
     **MESSAGE_LEVEL,
+    **UNMIXED,
     "seed": 5,
     "mqtt": {"rateLimit": {"publishes": 10}},
     "traffic": {"duration": "30s", "publishers": {"arrivals": "poisson", "interval": "120ms"}},
@@ -27,6 +29,7 @@ LIMITED = {
 TWO_SENSORS = {
     **MESSAGE_LEVEL,
     **known_answers.SLOW_BROKER,
+    **UNMIXED,
     "seed": 48271,
     "traffic": {"duration": "1min", "publishers": {"count": 2, "interval": "1s"}},
 }
@@ -130,7 +133,9 @@ def test_a_single_sender_keeps_its_phase_against_a_beacon(condition):
     network = {"fidelity": "message", "links": [{"nodes": "subscriber*", **dozing}]}
     traffic = {"duration": "200s", "publishers": {"interval": "1s"}}
 
-    _, check = first_check({"seed": 4, "network": network, "traffic": traffic}, condition)
+    _, check = first_check(
+        {**UNMIXED, "seed": 4, "network": network, "traffic": traffic}, condition
+    )
 
     assert check.passed and "only 1 phase," in check.caveat
 
@@ -150,7 +155,7 @@ def test_repetitions_that_lack_every_collision_give_a_percentile_no_narrow_inter
 
 def test_the_interval_of_a_mean_allows_for_collisions_that_the_run_lacks():
     busy = {**TWO_SENSORS, "traffic.publishers.interval": "50ms", "traffic.duration": "5s"}
-    busy |= {"answer": ["mean latency"], "sweep": {"repetitions": 1}, "seed": 3}
+    busy |= {"answer": ["mean latency"], "sweep": {"repetitions": 1}, **UNMIXED, "seed": 3}
     truth = known_answers.PATH + 0.02 * (1 + known_answers.periodic_wait(2, 2.5))
 
     value = il.run(busy).answer.figures[0].evaluated[1]
@@ -238,7 +243,7 @@ def bursts_of_readers(**keys):
         "schemes": {"ours": steps},
         **keys,
     }
-    return {**MESSAGE_LEVEL, "seed": 2, "authentication": authentication}
+    return {**MESSAGE_LEVEL, **UNMIXED, "seed": 2, "authentication": authentication}
 
 
 def count_trials(scenario, term, **options):

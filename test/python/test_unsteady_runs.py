@@ -73,6 +73,7 @@ def bursty(interval):
     return {
         **MESSAGES,
         "hosts.broker.speed": 0.002,
+        "mqtt.listenBacklog": 0,
         "results.interval": interval,
         "traffic.duration": "100s",
         "traffic.publishers": {**publishers, "burstLength": "2s", "pause": "8s"},
@@ -271,12 +272,17 @@ def test_a_steady_throughput_of_two_blocks_is_unreliable():
     assert "unreliable: the start and the end of the run" in said(found)
 
 
-def test_a_latency_in_a_saturated_wifi_cell_is_unreliable():
+def test_a_latency_in_a_saturated_wifi_cell_fails_before_it_reaches_the_limit():
+    """At 6 Mbps, 802.11 carries less than the 4.8 Mbps of these payloads."""
     cell = {"nodes": "publisher*", "rate": "6Mbps"}
     publishers = {"count": 6, "interval": "100ms", "payload": "10KB"}
     scenario = {"wifi.hall": cell, "traffic": {"duration": "6s", "publishers": publishers}}
 
-    assert "(unreliable: " in said(answer(scenario, "p95 latency < 5s"))
+    found = answer(scenario, "p95 latency < 5s")
+
+    (check,) = found.checks[1]
+    assert check.clause.holds(check.value) and found.failed
+    assert said(found).startswith("No: a queue keeps growing.")
 
 
 def test_five_caught_keys_do_not_show_a_share_of_95_percent():
