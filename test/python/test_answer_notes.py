@@ -11,6 +11,7 @@ from fake_results import published, write_sweep
 pytestmark = pytest.mark.usefixtures("quick")
 DELAY = "network.link.delay"
 VERIFYING = {
+    "crypto.profile": "x86-server",  # or the board is assumed too
     "network.fidelity": "message",
     "keyVerification": {"devices": 3, "registration": "provisioned", "rate": 5, "duration": "2s"},
 }

@@ -30,11 +30,17 @@ def exchange(service="1ms", size="80B"):
     ]
 
 
+def costs_of(steps):
+    """The costs for these steps. One that no step computes would be refused."""
+    has_puf = any("puf" in step.get("compute", "") for step in steps)
+    return FREE_SOCKETS | ({"puf": "2ms"} if has_puf else {})
+
+
 def scenario(steps, sensors=1, keys=None, **section):
     parties = {step["from"]: 1 for step in steps} | {"sensor": sensors}
     return {
         "network": {"fidelity": "message", "link": {"rate": "1Mbps", "delay": "20ms"}},
-        "crypto.operations": {"puf": "2ms", **FREE_SOCKETS},
+        "crypto.operations": costs_of(steps),
         "authentication": {
             "parties": parties,
             "interval": "1s",
@@ -272,7 +278,7 @@ def test_tls_with_an_open_connection_also_waits_for_a_radio_to_wake():
 @long
 @pytest.mark.filterwarnings("error::UserWarning")
 def test_a_sweep_over_transports_warns_of_nothing():
-    without_costs = scenario(exchange(), keys={"crypto.operations": {}})  # no step computes puf
+    without_costs = scenario(exchange(), keys={"crypto.operations": {}})
     il.sweep(without_costs, {"authentication.transport": ["udp", "mqtt"]})
 
 

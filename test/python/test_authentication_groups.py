@@ -7,7 +7,7 @@ import pytest
 
 import iotledger as il
 from iotledger import _core
-from test_authentication import FIDELITIES, FREE_SOCKETS
+from test_authentication import FIDELITIES, costs_of
 
 long = pytest.mark.long
 DELAY = 0.02  # [s] of a member's link; the links are so fast that sizes do not matter
@@ -30,7 +30,7 @@ def scenario(steps, members, leaders=1, keys=None, **section):
         parties["server"] = 1
     return {
         "network": {"fidelity": "message", "link": {"rate": "100Gbps", "delay": "20ms"}},
-        "crypto.operations": {"puf": "2ms", **FREE_SOCKETS},
+        "crypto.operations": costs_of(steps),
         "authentication": {
             "parties": parties,
             "interval": "1s",

@@ -367,6 +367,7 @@ def test_telemetry_that_the_time_limit_cuts_off_is_in_flight(fidelity):
         {
             "timeLimit": "10s",
             "network": {"fidelity": fidelity, "link": {"delay": "500ms"}},
+            "mqtt": {"noDelay": True},
             "traffic": {"duration": "20s", "publishers": {"interval": "100ms"}},
         }
     )

@@ -115,7 +115,8 @@ def test_a_sleeping_node_pays_for_each_boot_and_for_the_radio_once_in_a_batch(
     sensors, batch, duration
 ):
     """The last duration ends within a batch, which the publisher then sends early."""
-    rows = il.run(sensors({**sleeping(batch=batch), "traffic.duration": duration})).battery
+    settings = {**sleeping(batch=batch), "traffic.duration": duration, "mqtt.noDelay": True}
+    rows = il.run(sensors(settings)).battery
     awake = rows["idle_w"] / 0.02  # share of the time
 
     assert list(rows["wake_w"]) == pytest.approx([0.02 / 100] * 5)

@@ -55,7 +55,7 @@ def test_window_of_one_passes_one_message_per_round_trip(version):
 
 def test_larger_window_of_the_broker_widens_that_of_its_bridge():
     def slowest(window):
-        mqtt = {"maxInflightMessages": window, "mosquitto": "2.0.22"}
+        mqtt = {"maxInflightMessages": window, "mosquitto": "2.0.22", "noDelay": True}
         return il.run(make(mqtt, delay="1500ms")).telemetry["latency_s"].max()
 
     assert slowest(40) < 5 < 10 < slowest(20)
@@ -122,7 +122,8 @@ def test_bridges_with_one_identifier_take_turns():
 @pytest.mark.parametrize("clients", [{}, {"network.transport": "tls", "mqtt.webSocket": True}])
 def test_transport_of_a_bridge_is_its_own(clients):
     def start(transport):
-        rows = il.run(make({"bridge": {"transport": transport}}, delay="1s", **clients)).telemetry
+        mqtt = {"bridge": {"transport": transport}, "noDelay": True}
+        rows = il.run(make(mqtt, delay="1s", **clients)).telemetry
         assert set(rows["outcome"]) == {"ok"}
         return rows["sent_s"].min()
 

@@ -17,6 +17,7 @@ TEXT = "keyVerification: { devices: 3, rounds: 1, payload: 1KB }\nmqtt: { profil
 VERIFICATION = {
     "network.fidelity": "message",
     "crypto.execution": "modelled",
+    "mqtt.noDelay": True,
     "keyVerification.registration": "provisioned",
     "keyVerification.payload": "1KB",
 }
@@ -182,7 +183,7 @@ def test_at_qos_1_the_brokers_queue_drops_the_answers_of_over_1020_devices():
 def test_the_manifest_names_the_profile():
     digests = il.run(il.Scenario.parse(TEXT % "mosquitto")).manifest["profileDigests"]
 
-    assert set(digests) == {"x86-server", "brokers/mosquitto"}
+    assert set(digests) == {"x86-server", "raspberry-pi-4", "brokers/mosquitto"}
 
 
 def test_an_unknown_broker_is_refused_in_one_line():

@@ -37,7 +37,8 @@ def loss(scenario):
 def test_aws_keeps_100_messages_in_flight(release):
     """90 messages per second need 27 in flight at a round trip of 300 ms."""
     far = {"links": [{"nodes": "subscriber1", "delay": "150ms"}]}
-    rows = il.run(make(aws(protocolVersion=5, mosquitto=release), "30s", far, count=90)).telemetry
+    mqtt = aws(protocolVersion=5, mosquitto=release, noDelay=True)
+    rows = il.run(make(mqtt, "30s", far, count=90)).telemetry
     assert (rows["outcome"] == "ok").all()
     assert rows["latency_s"].quantile(0.95) == pytest.approx(0.155, abs=0.002)
 
