@@ -250,14 +250,16 @@ def test_a_preset_a_flag_and_a_figure_can_be_named_without_values(name, values):
     assert list(named.values.values()) == values
 
 
-def test_hosts_that_differ_only_in_a_number_are_varied_together():
-    hosts = {f"box{number}": {"nodes": f"publisher{number}"} for number in (1, 2, 10)}
+@pytest.mark.parametrize("given", [{}, {"profile": "x86-server"}])
+def test_hosts_that_differ_only_in_a_number_are_varied_together(given):
+    hosts = {f"box{number}": {"nodes": f"publisher{number}", **given} for number in (1, 2, 10)}
+    boards = {} if given else {f"hosts.{host}.profile": "raspberry-pi-4" for host in hosts}
     scenario = il.Scenario.of({**NAPPER, "hosts": hosts, "traffic.publishers.count": 10})
 
     [speed] = [factor for factor in Catalog(scenario).defaults(False) if "box" in factor.name]
 
     assert speed.name == "hosts.box1..box10.speed"
-    assert speed.change("2").settings == {f"hosts.{host}.speed": "2" for host in hosts}
+    assert speed.change("2").settings == boards | {f"hosts.{host}.speed": "2" for host in hosts}
 
 
 @pytest.mark.long

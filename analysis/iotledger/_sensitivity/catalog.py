@@ -146,8 +146,10 @@ class Catalog:
             name: tuple[str, ...] = (parameter.factor,)
             if parameter.figure:
                 name += (self._profiles[parameter.key].digest,)
-            elif parameter.host and _has_key(parameter) and not parameter.is_of_assumed_board:
+            elif parameter.host and _has_key(parameter):
                 name = (parameter.host.rstrip("0123456789"), _field_of(parameter), parameter.text)
+                if parameter.is_of_assumed_board:
+                    name += (parameter.profile,)
             joint.setdefault(name, []).append(parameter)
         for alike in joint.values():
             if factor := self._factor_of(alike):
@@ -158,7 +160,7 @@ class Catalog:
         if first.figure:
             return energy.of_figure(alike, self._profiles[first.key])
         if first.is_of_assumed_board:
-            return factors.of_assumed_board(first)
+            return factors.of_assumed_boards(_name_on_hosts(alike), alike)
         if not _has_key(first):
             return factors.of_text(first.factor, first.text)
         with contextlib.suppress(LookupError):  # its key has a list's entry, or no value of its own
@@ -166,14 +168,11 @@ class Catalog:
                 return factors.of_delays(first.key, matrix)
         key = self._key_of(first)
         if first.host and len(alike) > 1:
-            hosts = sorted(
-                (parameter.host for parameter in alike), key=lambda host: (len(host), host)
-            )
             steps = _field_of(first).split(".")
             key = replace(
                 key,
-                name=f"hosts.{hosts[0]}..{hosts[-1]}.{_field_of(first)}",
-                places=tuple(("hosts", host, *steps) for host in hosts),
+                name=_name_on_hosts(alike),
+                places=tuple(("hosts", host, *steps) for host in _hosts_of(alike)),
             )
         return factors.of_key(key, self._tree)
 
@@ -195,3 +194,14 @@ def _has_key(parameter: Parameter) -> bool:
 
 def _field_of(parameter: Parameter) -> str:
     return parameter.key.removeprefix(f"hosts.{parameter.host}.")
+
+
+def _hosts_of(alike: Sequence[Parameter]) -> list[str]:
+    return sorted((parameter.host for parameter in alike), key=lambda host: (len(host), host))
+
+
+def _name_on_hosts(alike: Sequence[Parameter]) -> str:
+    """Return the name of one field of one or more hosts, such as `hosts.box1..box10.speed`."""
+    first, *others = _hosts_of(alike)
+    hosts = f"{first}..{others[-1]}" if others else first
+    return f"hosts.{hosts}.{_field_of(alike[0])}"

@@ -11,7 +11,7 @@ import math
 import re
 from dataclasses import dataclass, replace
 from functools import cache, partial
-from typing import Any, Callable, Mapping, NamedTuple
+from typing import Any, Callable, Mapping, NamedTuple, Sequence
 
 from .. import _core
 from .._base.points import split_quantity
@@ -176,11 +176,12 @@ def of_text(key: str, value: str) -> Factor:
     return Factor(key, kind_of(key), value, lambda text: Change({key: text}), scaled)
 
 
-def of_assumed_board(speed: Parameter) -> Factor:
-    """The speed of an assumed board. A change names the board, or it would refer to a server."""
-    profile = {f"hosts.{speed.host}.profile": speed.profile}
+def of_assumed_boards(name: str, speeds: Sequence[Parameter]) -> Factor:
+    """The speed of assumed boards. A change names the board, or it would refer to a server."""
+    profiles = {f"hosts.{speed.host}.profile": speed.profile for speed in speeds}
     return replace(
-        of_text(speed.key, speed.text), change=lambda text: Change({**profile, speed.key: text})
+        of_text(name, speeds[0].text),
+        change=lambda text: Change({**profiles, **{speed.key: text for speed in speeds}}),
     )
 
 
