@@ -84,9 +84,10 @@ def test_a_host_profile_has_its_own_voltage(tmp_path):
     path.write_text(
         text.replace("  cores: 2", "  cores: 2\n  voltage: {value: 3.3V, source: a test}")
     )
-    scenario = scenario_with({"profile": str(path), "power": {"sleep": "5uA"}})
+    sleeping = {**TRAFFIC, "publishers": {"interval": "1min", "sleep": True}}
+    scenario = scenario_with({"profile": str(path), "power": {"sleep": "5uA"}}, traffic=sleeping)
 
-    expected = energy_of(scenario_with({"profile": "esp32"}), tmp_path / "b")
+    expected = energy_of(scenario_with({"profile": "esp32"}, traffic=sleeping), tmp_path / "b")
     assert energy_of(scenario, tmp_path / "a") == pytest.approx(expected)
 
 

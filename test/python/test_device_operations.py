@@ -320,21 +320,20 @@ def test_requests_before_the_server_has_subscribed_are_noted_and_a_delay_avoids_
     assert (note in " ".join(str(result.answer).split())) == (not delay)
 
 
-HUB = "devices: { sensor: { program: 'ping:ping' }, server: { program: 'ping:ping' } }\nhosts:\n"
-HUB += "  hub: { nodes: [broker, server1], shared: true }\n"
+async def echo(node):
+    await node.subscribe("echo")
+    node.publish("echo", 1, qos=1)
+    await node.receive()
 
 
-@pytest.mark.parametrize(
-    "links, warns", [("", True), ("network: { links: [{ nodes: server1, delay: 0s }] }", False)]
-)
-def test_a_link_within_a_shared_machine_gets_a_warning(tmp_path, links, warns):
-    (tmp_path / "ping.py").write_text("async def ping(node):\n    pass\n")
-    (tmp_path / "ping.yaml").write_text(HUB + links)
+@pytest.mark.parametrize("links, delay", [([], 0), ([{"nodes": "server1", "delay": "5ms"}], 0.005)])
+def test_a_program_on_the_brokers_machine_crosses_only_a_written_link(links, delay):
+    hosts = {"hub": {"nodes": ["broker", "server1"], "shared": True}}
+    devices = {"duration": "2s", "server": {"program": echo}}
 
-    printed, said, code = call("check", "ping.yaml", cwd=tmp_path)
+    result = il.run({"network.links": links, "hosts": hosts, "devices": devices})
 
-    assert code == 0
-    assert ("cross the link of server1" in " ".join((printed + said).split())) == warns
+    assert result.publishes["latency_s"].item() == pytest.approx(2 * delay, abs=5e-4)
 
 
 @pytest.mark.parametrize(

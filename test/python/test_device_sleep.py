@@ -169,7 +169,7 @@ def test_messages_wait_for_the_next_connection(fidelity, qos):
         node.connect()
         await node.deep_sleep(10)
 
-    result = run(sensor, 60, fidelity, reader)
+    result = run(sensor, 60, fidelity, reader, mqtt={"noDelay": True})
 
     assert fates(result) == {"ok": 3}
     assert list(result.publishes["latency_s"].round()) == [24, 12, 0]

@@ -52,12 +52,13 @@ def test_subscriber_at_the_cloud_misses_what_follows_its_brokers_death(fidelity)
     assert brokers(result)["subscriber1"] == "broker"
 
 
-def test_assignment_without_the_key_is_unchanged_and_warned_of():
-    scenario = make(CLOUD_DIES)
-    (warning,) = scenario.warnings
-    assert "subscriber1 at the site cloud connects to broker1" in warning
-    assert "'broker: broker'" in warning
-    assert brokers(il.run(scenario))["subscriber1"] == "broker1"
+@pytest.mark.parametrize(
+    "choice, broker", [({}, "broker"), ({"mqtt.brokerChoice": "round-robin"}, "broker1")]
+)
+def test_without_the_key_a_client_takes_the_broker_of_its_site(choice, broker):
+    scenario = make({**CLOUD_DIES, **choice})
+    assert brokers(il.run(scenario))["subscriber1"] == broker
+    assert not scenario.warnings
     assert not make({"traffic.subscribers.broker": "broker1"}).warnings
 
 
@@ -200,7 +201,9 @@ def test_several_cores_give_the_same_rows(sites, tmp_path):
 
 
 def test_shipped_factory_needs_the_queue_of_its_outage():
-    rows = il.sweep(il.Scenario.load("scenarios/factory-uplink.yaml")).telemetry
+    # Without a backlog's random stream, the bridge draws a delay that overflows 3,000 messages.
+    scenario = il.Scenario.load("scenarios/factory-uplink.yaml").set("mqtt.listenBacklog", 0)
+    rows = il.sweep(scenario).telemetry
     losses = (rows["outcome"] != "ok").groupby(rows["mqtt.maxQueuedMessages"]).sum()
     assert losses[3600] == 0
     assert losses[2000] - losses[3000] == 1000

@@ -255,8 +255,21 @@ traffic: { duration: 3s, publishers: { count: 120, interval: 100ms } }"""
 
     cpu, core, latency = checks(result, "broker cpu < 70% and broker core < 70% and latency < 1h")
     assert (cpu.value, core.value) == pytest.approx((0.25, 1), abs=0.02)
+    for check in (cpu, core, latency):  # at 120 % of one thread, the queue keeps growing
+        assert not check.passed and "per second" in check.overload
+
+
+def test_a_busy_thread_is_a_caveat_of_its_hosts_mean():
+    result = run(
+        MESSAGES
+        + """hosts: { broker: { cores: 4 } }
+mqtt: { packetCost: 1ms }
+traffic: { duration: 3s, publishers: { count: 96, interval: 100ms } }"""
+    )
+
+    cpu, core = checks(result, "broker cpu < 70% and broker core < 70%")
+    assert (cpu.value, core.value) == pytest.approx((0.96 / 4, 0.96), abs=0.02)
     assert cpu.passed and "thread" in cpu.caveat and not core.passed
-    assert latency.passed and "queue is still growing" in latency.caveat
 
 
 @pytest.mark.parametrize(

@@ -55,6 +55,12 @@ def run(fidelity, *faults, text=PLANT):
     return il.run(scenario(fidelity, text).set("faults", list(faults)))
 
 
+def run_stored(fidelity, *faults, text=PLANT):
+    """Only a stored scenario may have a fault that is due after the run."""
+    stored = scenario(fidelity, text).set("faults", list(faults)).to_yaml()
+    return il.run(il.Scenario.parse(stored))
+
+
 def freeze(node, at=10, until=40):
     return {"type": "freeze", "node": node, "at": f"{at}s", "until": f"{until}s"}
 
@@ -301,8 +307,8 @@ def test_a_schedule_and_a_script_freeze_as_the_scenario_does(fidelity):
 )
 def test_a_freeze_that_never_comes_changes_nothing(fidelity, text, table):
     never = freeze("broker", 5000, 5001)
-    armed = run(fidelity, never, text=text)
-    plain = run(fidelity, {**never, "type": "link-down"}, text=text)
+    armed = run_stored(fidelity, never, text=text)
+    plain = run_stored(fidelity, {**never, "type": "link-down"}, text=text)
 
     assert getattr(armed, table).equals(getattr(plain, table))
     assert armed.resources.equals(plain.resources)
@@ -322,8 +328,8 @@ def test_a_freeze_that_never_comes_leaves_a_closed_socket_retransmitting(
         {"type": "crash", "node": server, "at": "6s", "until": "15s"},
     ]
     never = freeze(server, 5000, 5001)
-    armed = run(fidelity, *faults, never, text=text)
-    plain = run(fidelity, *faults, {**never, "type": "link-down"}, text=text)
+    armed = run_stored(fidelity, *faults, never, text=text)
+    plain = run_stored(fidelity, *faults, {**never, "type": "link-down"}, text=text)
 
     expected = times(plain, "connection-lost", client)
     assert expected

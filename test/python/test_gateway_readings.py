@@ -105,6 +105,7 @@ def test_an_operation_gets_a_batch_of_any_payloads_from_a_python_device():
         {
             **COMMON,
             "fabric": {**COMMON["fabric"], "chaincode": Notary},
+            "mqtt.noDelay": True,
             "workload.operations": {"note": {"function": "note", "arguments": arguments}},
             "devices": {"duration": "5s", "sensor": {"program": sensor}},
             "platform.gateways": {

@@ -16,7 +16,9 @@ def scenario(others=None, **keys):
     base = {"devices": 5, "payload": "1KB", "registration": "provisioned"}
     return {
         "network": {"fidelity": "message"},
-        "crypto": {"execution": "modelled"},
+        # The formulas assume that an operation waits neither for an ACK nor for a device's CPU.
+        "crypto": {"execution": "modelled", "profile": "x86-server"},
+        "mqtt.noDelay": True,
         "keyVerification": base | keys,
         **(others or {}),
     }
