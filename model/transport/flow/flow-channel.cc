@@ -111,7 +111,8 @@ FlowChannel::HandleConnected()
     }
     Ptr<FlowChannel> alive(this);
     m_state = State::CONNECTED;
-    m_lastReceived = DirectSimulator::GetSteps(); // the peer has answered
+    // The peer has answered. That was no data, so it does not make the connection interactive.
+    m_receivingUntil = std::max(m_receivingUntil, DirectSimulator::GetSteps());
     if (m_connected)
     {
         m_connected();
@@ -892,7 +893,7 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
     {
         const Steps received =
             next > m_firstFlight ? m_flights[next - 1].last : m_other->m_lastReceived;
-        if (sent < received + m_settings->delAckTimeout.GetTimeStep())
+        if (received > 0 && sent < received + m_settings->delAckTimeout.GetTimeStep())
         {
             m_interactiveUntil = NEVER;
         }
@@ -1103,7 +1104,10 @@ FlowChannel::HandleEnd()
     if (other && m_state != State::ENDED)
     {
         auto& network = *m_settings->network;
-        network.CountPackets(m_route.from, m_route.to, 2, HEADERS); // its end, and an ACK
+        if (!m_settings->quickAck) // Linux's FIN is the acknowledgement that is counted already
+        {
+            network.CountPackets(m_route.from, m_route.to, 2, HEADERS); // its end, and an ACK
+        }
         network.CountPackets(m_route.to, m_route.from, 1, HEADERS);
         const Steps way = network.GetLatency(m_route.from, m_route.to, HEADERS).GetTimeStep();
         PlanEnd(other, DirectSimulator::GetSteps() + way, CloseReason::CLOSED);

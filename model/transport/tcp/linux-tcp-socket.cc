@@ -362,6 +362,11 @@ LinuxTcpSocket::SendEmptyPacket(uint8_t flags)
     {
         return; // Simulator::Destroy has disposed of them, and now does so of the applications
     }
+    if (m_hasQuickAck && flags == TcpHeader::ACK && m_state == LAST_ACK &&
+        m_lastAckEvent.IsExpired())
+    {
+        return; // DoPeerClose repeats what the own FIN has just acknowledged
+    }
     Ptr<LinuxTcpSocket> alive(this); // the last SYN that nobody answers ends it
     const Time timeout = m_rto;
     if ((flags & TcpHeader::SYN) != 0 && m_mss > 0)
