@@ -106,6 +106,7 @@ def test_a_syn_that_finds_the_backlog_full_comes_again_each_second(fidelity):
         {
             "faults": [],
             "traffic.startSpread": "0s",
+            "mqtt.pacedStart": False,
             "mqtt.listenBacklog": 1,
             "mqtt.acceptCost": "2.5s",
             "network.links": [{"nodes": "publisher2", "delay": "100ms"}],
@@ -182,9 +183,9 @@ def test_a_client_that_crashes_loses_its_tickets_whatever_the_key():
 def test_four_threads_or_brokers_share_the_handshakes():
     threads = {"mqtt.threads": 4, "hosts.broker.cores": 4}
     brokers = {"mqtt.bridgedBrokers": 4, "faults": [{**storm.RESTART, "node": "broker*"}]}
+    slow = {"hosts.broker.speed": 0.05, "mqtt.noDelay": True}
     single, *shared = (
-        waits_of(100, RSA, {"hosts.broker.speed": 0.05}, settings)[-1] - BACK
-        for settings in ({}, threads, brokers)
+        waits_of(100, RSA, slow, settings)[-1] - BACK for settings in ({}, threads, brokers)
     )
     assert shared == pytest.approx([single / 4] * 2, rel=0.1)
 
