@@ -30,6 +30,7 @@ TEST_F(ConnectionEventsTest, TellWhyAConnectionIsLostAndWhenItIsBack)
     CreateObject<Node>()->AddApplication(client);
     client->SetTransport(transport);
     client->SetAttribute("ClientId", StringValue("device1"));
+    client->SetAttribute("ReconnectJitter", TimeValue(Time(0)));
     client->SetAttribute("Remote",
                          AddressValue(InetSocketAddress(Ipv4Address::GetLoopback(), 1883)));
     watcher.Watch(client, "device1", "broker");

@@ -250,7 +250,7 @@ TEST(Scenario, NodesWithoutAHostOfTheirOwnRunOnThatOfTheirRole)
     EXPECT_EQ(find("device2").cores, 4u);
     EXPECT_FALSE(find("device2").shared);
     EXPECT_TRUE(find("device1").shared);
-    EXPECT_EQ(find("device2").profile, "x86-server");
+    EXPECT_EQ(find("device2").profile, "raspberry-pi-4");
 }
 
 TEST(Scenario, MachinesMayUseSomethingAllTheTime)

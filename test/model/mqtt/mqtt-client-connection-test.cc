@@ -248,6 +248,7 @@ TEST_F(MqttClientConnection, ReconnectsWithGrowingDelays)
 {
     client->SetAttribute("ReconnectDelay", TimeValue(Seconds(1)));
     client->SetAttribute("MaximumReconnectDelay", TimeValue(Seconds(4)));
+    client->SetAttribute("ReconnectJitter", TimeValue(Time(0)));
     RunUntil(MilliSeconds(10));
     server.StopListening();
     server.Abort();
@@ -343,6 +344,7 @@ TEST_F(MqttClientConnection, GivesUpAnAttemptThatNobodyAnswers)
 {
     auto far = CreateObject<MqttClient>();
     far->SetTransport(CreateObject<LoopbackTransport>(Seconds(10)));
+    far->SetAttribute("ReconnectJitter", TimeValue(Time(0)));
     far->SetAttribute("Remote",
                       AddressValue(InetSocketAddress(Ipv4Address::GetLoopback(), uint16_t{1884})));
     std::vector<Time> ends;
