@@ -13,11 +13,26 @@ ADDED_ROWS = re.compile(rb"(?m)^  ec-p256-multiply:.*\n(?: .*\n)*")
 ROW_LIBRARIES = re.compile(rb"(?m)^    +library: .*\n|(?<=\], )library: [^,]*, ")
 # The mark of a microcontroller, which only refuses servers there.
 MICROCONTROLLER = re.compile(rb"(?m)^microcontroller: true\n")
+# What aws-iot-core has today, and had before its limit of stored messages. A stored scenario
+# switches that limit off.
+STORED_MESSAGES = (
+    (rb"(?m)^  storedMessages: \{ value: 10,.*\n", b""),
+    (rb"tolerated larger bursts\.(?=\n)", rb"\g<0> Persistent sessions catch up too fast."),
+    (
+        rb"(?m)^# \[sessions\] .*\n",
+        b"# Persistent sessions differ from AWS in two ways. AWS counts messages for an offline "
+        b"session toward `deliveries`, and\n# after a reconnect it sends at most 10 stored "
+        b'messages per second (Developer Guide, "MQTT", persistent sessions).\n# The simulated '
+        b"broker does neither, so a subscriber catches up sooner and loses less.\n",
+    ),
+)
 
 
 def list_former_contents(content: bytes) -> list[bytes]:
     """Return the contents that a profile's file may have had with the same costs."""
-    unmarked = MICROCONTROLLER.sub(b"", content)
-    without_libraries = ROW_LIBRARIES.sub(b"", unmarked)
-    texts = [content, unmarked, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
+    last = MICROCONTROLLER.sub(b"", content)
+    for today, former in STORED_MESSAGES:
+        last = re.sub(today, former, last)
+    without_libraries = ROW_LIBRARIES.sub(b"", last)
+    texts = [content, last, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
     return texts[1:] + [text.split(b"\nmeasured:")[0] + b"\n" for text in texts]
