@@ -17,6 +17,7 @@ UDP_KEYS = {
     "receiveBuffer": ("1B", "4KB", "4MB"),
     "maxDatagramSize": ("64B", "1200B", "9000B"),
     "retransmissionJitter": ("1ms", "500ms"),
+    "fragmentMemory": ("0B", "2KB", "64KB"),
 }
 STAGES = ("compute_s", "core_wait_s", "network_s", "ledger_s", "wait_s")
 OUTCOMES = {"ok", "no answer", "timeout", "disconnected", "device down", "in-flight"}

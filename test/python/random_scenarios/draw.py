@@ -20,6 +20,16 @@ Settings = dict[str, Any]  # values by key, as Scenario.set takes them; a value 
 MODES = ("network.transport", "network.link.loss", "crypto.execution", "mqtt.qos", "mqtt.webSocket",
          "mqtt.protocolVersion", "keyVerification.registration", "keyVerification.verification.type",
          "results.warmUp", "results.ledgerContents", "fabric.gossip.membership")
+# Keys that a resolved scenario has only if they are written, each with a key that it has where they apply.
+OPTIONAL = {
+    "approximate": "seed",
+    "crypto.operationScope": "crypto.execution",
+    "crypto.profile": "crypto.execution",
+    "devices.startSpread": "devices.duration",
+    "mqtt.brokerNoDelay": "mqtt.noDelay",
+    "mqtt.timedSaves": "mqtt.persistence",
+    "mqtt.webSocketStall": "mqtt.webSocket",
+}
 REFUSAL = re.compile(r".+: .+: (expected .+|.+; add .+)")  # place, key, what was expected or is to be added
 
 
@@ -82,7 +92,7 @@ class Draw:
         if any(f"{key}.".startswith(f"{done}.") for done in self.settings):
             return False
         try:
-            self._scenario.get(key)
+            self._scenario.get(OPTIONAL.get(key, key))
         except KeyError:
             return False
         return True

@@ -25,7 +25,8 @@ BESIDE: tuple[dict[str, Any], ...] = (
 )
 RULES = ("# both 2", "plant/# out 1", "alarm in 2", "plant/# both", '# out 1 "" plant/', "# both 1 plant/ site/")
 OPTIONS = ("mqtt.deviations", "mqtt.queueQos0Messages", "mqtt.upgradeOutgoingQos", "mqtt.maxInflightBytes",
-           "mqtt.messageSizeLimit", "mqtt.allowDuplicateMessages", "mqtt.autosaveChanges", "mqtt.mountPoint")
+           "mqtt.messageSizeLimit", "mqtt.allowDuplicateMessages", "mqtt.autosaveChanges", "mqtt.mountPoint",
+           "mqtt.bridge.reconnectJitter")
 
 
 def bridge(draw: Draw) -> list[str]:
