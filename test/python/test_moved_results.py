@@ -88,6 +88,11 @@ def begin(scenario, out, **options):
     )
 
 
+def allowed(path):
+    """The scenario of a result that was moved or changed, whose code may run."""
+    return il.Scenario.load(path).allow_code()
+
+
 def tables(out):
     return {(path.parts[-3][:4], path.name): path.read_bytes() for path in out.glob("*/run1/*.csv")}
 
@@ -138,8 +143,8 @@ def test_a_mailed_result_runs_again_with_the_same_tables(study, tmp_path):
     mailed = (study / "results").rename(tmp_path / "mailed")
     shutil.rmtree(study)
 
-    il.sweep(mailed / "scenario.yaml", out=tmp_path / "again")
-    point = il.run(next(mailed.glob("0002*/scenario.yaml")))
+    il.sweep(allowed(mailed / "scenario.yaml"), out=tmp_path / "again")
+    point = il.run(allowed(next(mailed.glob("0002*/scenario.yaml"))))
 
     assert tables(tmp_path / "again") == tables(mailed)
     assert (tmp_path / "again/scenario.yaml").read_bytes() == (
@@ -296,7 +301,8 @@ def test_a_study_that_has_its_code_in_the_place_of_copies_loses_nothing(tmp_path
     write(tmp_path, mine)
 
     for _ in range(2):
-        assert list(il.run(tmp_path / "scenario.yaml", out=tmp_path).devices["reading"]) == [7]
+        result = il.run(allowed(tmp_path / "scenario.yaml"), out=tmp_path)
+        assert list(result.devices["reading"]) == [7]
     il.run(OTHER, out=tmp_path, replace=True)
 
     assert {name: (tmp_path / name).read_text() for name in mine} == mine
@@ -312,9 +318,9 @@ def test_a_results_scenario_finds_data_beside_the_original_code_while_the_copies
         assert list(il.run(path).devices["reading"]) == [7]
     assert begin(out / "scenario.yaml", out) == []
     write(out, {"inputs/code/data.csv": "8"})
-    assert list(il.run(out / "scenario.yaml").devices["reading"]) == [8]
+    assert list(il.run(allowed(out / "scenario.yaml")).devices["reading"]) == [8]
     write(tmp_path, {"data.csv": "8", "plant.py": READS.replace("int(", "-int(")})
-    assert list(il.run(out / "scenario.yaml").devices["reading"]) == [8]
+    assert list(il.run(allowed(out / "scenario.yaml")).devices["reading"]) == [8]
 
 
 def test_a_run_with_another_seed_is_refused_and_the_results_stay(tmp_path):
@@ -332,7 +338,7 @@ def test_what_is_found_by_name_on_this_machine_is_copied_too(tmp_path, monkeypat
     write(
         tmp_path / "home",
         {
-            "mine.yaml": profile("esp32"),
+            "mine.yaml": profile("raspberry-pi-4"),
             "links/mine.yaml": profile("links/wifi"),
             "by_name.py": FILES["plant.py"],
             "late.py": FILES["late.py"],
@@ -360,7 +366,7 @@ def test_a_worker_without_the_variable_of_own_profiles_writes_the_same_facts(
             monkeypatch.delenv("IOT_LEDGER_PROFILES")
             return super().submit(*call)
 
-    write(tmp_path / "home", {"mine.yaml": profile("esp32")})
+    write(tmp_path / "home", {"mine.yaml": profile("raspberry-pi-4")})
     monkeypatch.setenv("IOT_LEDGER_PROFILES", str(tmp_path / "home"))
     scenario = {"crypto": {"profile": "mine"}, "keyVerification": {"devices": 2, "rounds": 1}}
 
@@ -432,7 +438,7 @@ def test_a_ledger_with_configtx_caliper_and_recorded_rates_runs_again_without_th
     shutil.rmtree(tmp_path / "study")
     mailed = (tmp_path / "out").rename(tmp_path / "mailed")
 
-    again = il.run(mailed / "scenario.yaml")
+    again = il.run(allowed(mailed / "scenario.yaml"))
 
     assert len(again.transactions) == 12
     assert (again.folder / "transactions.csv").read_bytes() == tables(mailed)[

@@ -272,6 +272,9 @@ def test_resolved_scenarios_run(stored):
 
 def test_profiles_and_recordings_are_read(stored):
     scenario = il.Scenario.load(stored / "sweep.yaml").set("sweep", None)
+    for server in {"broker", "ca", "orderer", "peer"} & set(yaml.safe_load(scenario.to_yaml())["hosts"]):
+        scenario.set(f"hosts.{server}.profile", "x86-server")  # it cannot be a microcontroller
+    scenario.set("network.trunk.delay", "0s")  # the links of a scheme's answering parties
     for key, files in (("crypto.profile", "*.yaml"), ("mqtt.profile", "brokers/*.yaml"), ("fabric.costs", "fabric/*.yaml"),
                        ("network.link.profile", "links/*.yaml")):
         for path in (stored / "profiles").glob(files):
@@ -280,6 +283,21 @@ def test_profiles_and_recordings_are_read(stored):
         options = {"pathTemplate": str(path), "inputFormat": {"big": "BIN_BE", "little": "BIN_LE"}.get(path.name, "TEXT")}
         scenario.set("workload.rounds", [{"label": "again", "operation": "getAllServices", "txNumber": 4,
                                           "rateControl": {"type": "replay-rate", "opts": options}}])
+
+
+@pytest.mark.long
+@pytest.mark.filterwarnings("ignore::UserWarning")
+@pytest.mark.parametrize("stored", ["59126cc1"], indirect=True)
+@pytest.mark.parametrize("name", ["result", "qos", "advice", "doubt", "precision"])
+def test_a_point_of_the_last_release_reruns_with_the_same_rows(stored, name):
+    point = sorted((stored / name).glob("0*"))[-1]
+    then = il.Result(point / "run1")
+
+    again = il.run(il.Scenario.load(point / "scenario.yaml").allow_code())
+
+    tables = {"telemetry", "operations", "authentications", "device_operations", "transactions", "blocks", "requests"}
+    for path in (path for path in table_paths(point / "run1") if path.stem in tables):
+        pandas.testing.assert_frame_equal(getattr(again, path.stem), getattr(then, path.stem), obj=path.stem)
 
 
 WITH_FILES = pytest.mark.parametrize("stored", ["b5a53e74"], indirect=True)  # its results name files by absolute paths

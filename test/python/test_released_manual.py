@@ -40,6 +40,8 @@ REFUSED = {
     "run authentication-1.yaml --set network.transport=tls",
     "run own-traffic.yaml --set 'network.tls={ group: x25519-ml-kem-768, certificate: ml-dsa-44 }'",
 }
+# The codes of warnings whose causes are gone.
+REMOVED_CODES = ("related-seeds", "remote-broker")
 
 # What the reader does before and after the Python blocks of a page, which stand at the `...`.
 AROUND = {
@@ -190,7 +192,8 @@ def test_commands_are_accepted_and_their_scenarios_pass_check(manual: Path) -> N
 
 @pytest.mark.parametrize("name", REFERENCES)
 def test_type_ids_attributes_keys_quantities_and_columns_stay(name: str) -> None:
-    rows = list_rows(THEN[name])
+    removed = {f"Codes of errors and warnings: {code}" for code in REMOVED_CODES}
+    rows = list_rows(THEN[name]) - removed
 
     assert len(rows) > 100 and rows - list_rows(TODAY[name]) == set()
 
@@ -207,7 +210,8 @@ def test_python_names_resolve() -> None:
     }
 
     assert [name for name in RECORDED["python"] if not released_manual.is_importable(name)] == []
-    assert set(RECORDED["members"]) - members == set()
+    removed = {f"Code.{code.upper().replace('-', '_')}" for code in REMOVED_CODES}
+    assert set(RECORDED["members"]) - members == removed
 
 
 def test_cpp_names_stay_public() -> None:

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A stored scenario keeps its settings, and no other file is taken for one."""
 
+import hashlib
 import shutil
 import tarfile
 from pathlib import Path
@@ -13,7 +14,7 @@ import yaml
 import iotledger as il
 from iotledger import cli
 from iotledger._base.points import expand, yaml_texts
-from iotledger._store import manifest, stored
+from iotledger._store import manifest, profile_facts, stored
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 LAST = "59126cc1"
@@ -176,3 +177,106 @@ def test_a_copy_of_each_scenario_of_the_last_release_means_what_it_did():
         text = numbered.to_yaml().replace(f"{path.parent.absolute()}/", "")  # of its plug-ins
         now = dict(stored.flat(yaml_texts(text)))
         assert {key: now.get(key) for key in then} == then, path
+
+
+def list_idle_keys(scenario):
+    codes = ("no-effect", "unused-value", "unused-cost", "overridden")
+    return {warning.key for warning in scenario.diagnostics if warning.code.label in codes}
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "authentication-schemes",  # has no TCP
+        "broker-crash",
+        "broker-rate-limit",
+        "fabric-quickstart",
+        "paper-mqtt-pi4",
+        "sensor-to-ledger",
+        "unusual-old-broker",
+        "unusual-sites",
+        "websocket",
+    ],
+)
+def test_neither_a_stored_scenario_nor_its_rerun_is_warned_of_the_keys_that_it_gets(name):
+    unpack(LAST)
+    path = Path(f"scenarios/{name}.yaml")
+
+    scenario = il.Scenario.parse("format: 1\n" + path.read_text(), str(path))
+
+    assert list_idle_keys(scenario) == set()
+    assert list_idle_keys(il.Scenario.parse(scenario.to_yaml())) == set()
+
+
+def test_a_stored_scenario_gets_a_key_in_a_map_that_it_lacks():
+    sweep = "sweep: { mqtt.rateLimit.profile: [none, aws-iot-core] }"
+
+    scenario = il.Scenario.parse(f"format: 1\n{TRAFFIC}\nmqtt: {{ qos: 1 }}\n{sweep}")
+
+    points = [yaml.safe_load(point.yaml) for point in expand(scenario.core)]
+    assert points[1]["mqtt"]["rateLimit"]["storedMessages"] == 0
+
+
+def test_a_stored_sweep_over_configurations_waives_what_they_leave_out():
+    Path("plain.conf").write_text("listener 1883\nallow_anonymous true\n")
+    Path("limited.conf").write_text("listener 1883\nallow_anonymous true\nmemory_limit 1000000\n")
+    text = f"{TRAFFIC}\nmqtt: {{ qos: 1 }}\nsweep: {{ mqtt.config: [plain.conf, limited.conf] }}"
+    Path("then.yaml").write_text(f"format: 1\n{text}")
+    Path("today.yaml").write_text(text)
+
+    points = [yaml.safe_load(point.yaml) for point in expand(il.Scenario.load("then.yaml").core)]
+
+    assert [point["mqtt"]["noDelay"] for point in points] == [False, False]
+    with pytest.raises(il.ScenarioError, match="memory_limit"):
+        il.Scenario.load("today.yaml")
+
+
+def test_the_given_costs_of_a_stored_scenario_apply_to_its_schemes_alone():
+    """A verification of 1 s: the scheme and the rival tls have one, and so has MQTT's handshake."""
+    text = """
+        crypto: { profile: x86-server, operations: { ecdsa-p256-verify: 1s } }
+        network: { fidelity: message, transport: tls }
+        traffic: { duration: 3s, publishers: { count: 1, interval: 2s, sleep: true } }
+        authentication:
+          parties: { sensor: 1, server: 1 }
+          interval: 4s
+          duration: 4s
+          schemes:
+            ours:
+              - { from: sensor, to: server, size: 32B }
+              - { from: server, compute: { ecdsa-p256-verify: 1 }, to: sensor, size: 32B }
+    """
+    then = il.Scenario.parse("        format: 1" + text)
+
+    result, today = il.run(then), il.run(il.Scenario.parse(text))
+    rival = il.run(then.set("authentication.scheme", "tls"))
+
+    assert result.telemetry["latency_s"].max() < 0.5 and today.telemetry["latency_s"].min() > 1
+    assert result.authentications["latency_s"].min() > 1
+    assert rival.authentications["latency_s"].min() > 1
+
+
+@pytest.mark.parametrize(
+    "key, file",
+    [("crypto.profile", "esp32"), ("mqtt.rateLimit.profile", "rate-limits/aws-iot-core")],
+)
+def test_a_profile_of_the_last_release_counts_as_unchanged(key, file):
+    unpack(LAST)
+    digest = hashlib.sha256(Path(f"profiles/{file}.yaml").read_bytes()).hexdigest()
+    scenario = Path(file).name
+    for step in reversed(key.split(".")):
+        scenario = f"{{ {step}: {scenario} }}"
+
+    assert not profile_facts.have_changed(scenario, {file: digest})
+    assert profile_facts.have_changed(scenario, {file: "0" * 64})
+
+
+def test_a_stored_sweep_may_have_its_broker_on_a_microcontroller():
+    hosts = "hosts: { broker: { cores: 1 } }"
+
+    for axis in ("crypto.profile", "hosts.broker.profile", "hosts.*.profile"):
+        text = f"{TRAFFIC}\n{hosts}\nsweep: {{ '{axis}': [x86-server, esp32] }}"
+
+        assert len(expand(il.Scenario.parse(f"format: 1\n{text}").core)) == 2
+        with pytest.raises(il.ScenarioError, match="microcontroller"):
+            il.Scenario.parse(text)

@@ -35,7 +35,7 @@ BY_QOS = OUTAGE + "sweep: { mqtt.qos: [0, 1] }\n"
 BY_HOST = """\
 network: { fidelity: message }
 keyVerification: { devices: 3, rounds: 1 }
-sweep: { crypto.profile: [x86-server, esp32] }
+sweep: { crypto.profile: [x86-server, raspberry-pi-4] }
 """
 ROUND = "{ label: a, operation: CreateAsset, txNumber: 50, rateControl: { type: fixed-rate } }"
 LEDGER = f"fabric: {{}}\nworkload: {{ rounds: [{ROUND}] }}\n"
