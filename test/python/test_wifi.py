@@ -273,7 +273,11 @@ def test_with_power_save_a_packet_waits_for_a_beacon_and_dozing_is_free(dtim):
     }
 
     result = run(
-        cell, {"count": 1, "interval": "1013ms"}, 30, traffic={"subscribers": {"count": 1}}
+        cell,
+        {"count": 1, "interval": "1013ms"},
+        30,
+        traffic={"subscribers": {"count": 1}},
+        network={"tcp": {"quickAck": False}},
     )
 
     latency, seconds = result.telemetry["latency_s"], result.wifi["time_s"].max()

@@ -351,7 +351,7 @@ def test_init_copies_a_shipped_scenario_with_its_files(command, name, files):
 def test_init_names_the_files_of_any_other_scenario_where_they_are(command):
     Path("times.csv").write_text("1\n2\n")
     Path("base.yaml").write_text("name: base\nmqtt: { qos: 1 }\n")
-    shutil.copy(SCENARIOS.parent / "profiles" / "esp32.yaml", "board.yaml")
+    shutil.copy(SCENARIOS.parent / "profiles" / "raspberry-pi-4.yaml", "board.yaml")
     Path("s.yaml").write_text(
         "include: base.yaml  # kept\ncrypto.profile: board.yaml\n"
         "traffic: { publishers: [{ times: &t times.csv }, { times: *t }] }\n"
