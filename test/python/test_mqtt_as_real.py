@@ -72,6 +72,7 @@ def test_crashed_subscriber_loses_what_is_between_pubrec_and_pubrel(version, qos
             "network.fidelity": "message",
             "mqtt.qos": qos,
             "mqtt.protocolVersion": version,
+            "mqtt.noDelay": True,
             "traffic.publishers": {"interval": "25ms"},
             "faults": [restart("subscriber1", 3)],
         },

@@ -26,7 +26,7 @@ def causes_of(result):
 
 
 def test_messages_behind_a_slow_link_time_out():
-    result = il.run(slow_subscriber())
+    result = il.run(slow_subscriber(mqtt={"noDelay": True}))
 
     assert "connection-lost" not in set(result.events["event"])
     assert causes_of(result) == {"timeout"}

@@ -168,15 +168,18 @@ def test_one_slow_subscriber_is_not_diluted_by_the_others():
     assert found.excess == pytest.approx(0.5, abs=0.1) and "at subscriber1 " in found.reason
 
 
-def test_a_backlog_that_keeps_breaking_its_connection_is_overload():
+@pytest.mark.parametrize("keep_alive", ["10s", "15s", "20s"])
+def test_a_backlog_that_keeps_breaking_its_connection_is_overload(keep_alive):
     """The link carries 11.5 of 23 messages per second, and pings wait behind them."""
-    slow = {"network.links": [{"nodes": "publisher1", "rate": "100kbps"}], "mqtt.keepAlive": "15s"}
+    slow = {"network.links": [{"nodes": "publisher1", "rate": "100kbps"}]}
     scenario = {**MESSAGES, **traffic(23, payload="1000B"), **slow, "traffic.duration": "4min"}
 
-    result = il.run(scenario)
+    result = il.run({**scenario, "mqtt.keepAlive": keep_alive})
 
+    found = result.answer.judgments[1].overload
     assert (result.events["event"] == "connection-lost").sum() > 3
-    assert result.answer.judgments[1].overload.excess == pytest.approx(1, abs=0.3)
+    assert found.excess == pytest.approx(1, abs=0.3)
+    assert not found.is_unbounded  # each new connection begins without a backlog
 
 
 @pytest.mark.long
@@ -457,7 +460,7 @@ def test_a_shared_queue_that_sheds_is_not_blamed_on_one_sender():
     """20 messages in flight take 80 ms, so the broker serves 250 of 300 per second."""
     scenario = {
         "network": {"fidelity": "message", "links": [{"nodes": "subscriber*", "delay": "40ms"}]},
-        "mqtt": {"qos": 1, "maxQueuedMessages": 200},
+        "mqtt": {"qos": 1, "maxQueuedMessages": 200, "noDelay": True},
         "traffic": {"duration": "20s", "publishers": {"count": 60, "interval": "200ms"}},
     }
 

@@ -83,7 +83,8 @@ def _examine(tables: Tables, flow: Flow, point: int) -> Overload | None:
         return None
     balance = backlogs.weigh_flow(*place)
     signs = [_describe(f"a queue of {flow.spoken}", balance)] if balance else []
-    if not balance or not balance.growth:
+    # Work that has timed out may still wait for a resource. What was dropped or lost does not.
+    if not balance or (not balance.growth and flows.operations(*place).is_timed_out.any()):
         signs += [_from_queue(*resource) for resource in backlogs.weigh_work(*place)]
     if not signs and (clients := backlogs.weigh_clients(*place)):
         sent = percent(1 / (1 + clients.excess))
