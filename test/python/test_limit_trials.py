@@ -157,6 +157,7 @@ def test_the_search_goes_on_where_packets_refute_the_message_level():
     """
     scenario = {
         "network.links": [{"nodes": ["subscriber1"], "rate": "1Mbps", "duty": 0.01}],
+        "network.autoPackets": False,
         "traffic": {
             "duration": "15s",
             "publishers": {"count": 10, "payload": "1KB", "interval": "1s"},

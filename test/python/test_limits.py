@@ -167,6 +167,7 @@ def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
             "mqtt.qos": 1,
             "mqtt.mosquitto": "2.0.13",
             "mqtt.maxInflightMessages": 5,
+            "mqtt.noDelay": True,
             "network.links": [{"nodes": ["subscriber1"], "delay": "100ms"}],
         }
     )

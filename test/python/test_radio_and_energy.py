@@ -149,7 +149,8 @@ def test_only_a_radio_that_sleeps_has_to_wake(fidelity):
 
 @FIDELITIES
 def test_a_duty_of_a_tenth_leaves_a_tenth_of_the_rate(fidelity):
-    result = il.run(plant({"rate": "10Mbps", "duty": 0.1}, fidelity, payload="1MB", interval="50s"))
+    scenario = plant({"rate": "10Mbps", "duty": 0.1}, fidelity, payload="1MB", interval="50s")
+    result = il.run({**scenario, "network.autoPackets": False})
     assert result.telemetry["latency_s"].mean() == pytest.approx(
         8 * 2**20 * 1502 / 1448 / 1e6, rel=0.02
     )
@@ -244,19 +245,13 @@ def test_joules_of_a_radio_follow_its_states(fidelity, interval, wakings, awake,
         {"rate": "1Gbps", "delay": "5ms", "wakeTime": "100ms", "sleepAfter": "5s"},
         {"sent": "1mJ", "active": "1W", "activeTime": "500ms", "awake": "100mW", "wake": "2J"},
     )
-    short, long = (
-        used(
-            il.run(
-                plant(
-                    {"profile": profile},
-                    fidelity,
-                    duration=f"{count * int(interval[:-1])}s",
-                    interval=interval,
-                )
-            )
-        ).iloc[0]
-        for count in (20, 120)
-    )
+
+    def after(readings):
+        duration = f"{readings * int(interval[:-1])}s"
+        scenario = plant({"profile": profile}, fidelity, duration=duration, interval=interval)
+        return used(il.run({**scenario, "network.tcp.quickAck": False})).iloc[0]
+
+    short, long = after(20), after(120)
     expected = 2 * wakings + 1 * 0.55 + 0.1 * (awake - 0.55) + 1e-3 * (PUBLISH + HEADERS)
     assert (long["radio_j"] - short["radio_j"]) / 100 == pytest.approx(expected, rel=0.01)
     assert math.isnan(long["energy_j"])  # the machine has no figures

@@ -21,7 +21,7 @@ def publish(publishers, duration="10s", fidelity="message", link=None, **more):
     links = [{"nodes": "publisher1", **link}] if link else []
     return il.run(
         {
-            "network": {"fidelity": fidelity, "links": links},
+            "network": {"fidelity": fidelity, "links": links, "autoPackets": False},
             "traffic": {"duration": duration, "publishers": {"count": 1, **publishers}},
             **more,
         }
@@ -125,7 +125,7 @@ def test_messages_wait_for_the_pauses_of_a_duty_cycle(fidelity):
 def test_the_duty_cycle_explains_the_latency_of_a_fast_sender():
     link = {"rate": "100kbps", "duty": 0.01}
 
-    result = publish({"interval": "1s", "payload": "80B"}, "10s", link=link)
+    result = publish({"interval": "1s", "payload": "80B"}, "10s", link=link, mqtt={"noDelay": True})
 
     latencies = result.telemetry["latency_s"]
     waited = waits_by_key(result, "duty")["network.links[0].duty"]
@@ -147,8 +147,9 @@ def test_each_message_wakes_a_sleeping_radio(fidelity):
 def test_the_waits_of_a_sleeping_publisher_add_up_to_its_latency():
     sleeper = {"interval": "10s", "sleep": True, "batch": 5}
     link = {"delay": "50ms", "joinTime": "2s"}
+    keys = {"hosts.publisher.wakeTime": "300ms", "mqtt.noDelay": True}
 
-    result = publish(sleeper, "100s", link=link, **{"hosts.publisher.wakeTime": "300ms"})
+    result = publish(sleeper, "100s", link=link, **keys)
 
     # Each of the two batches has readings that wait for 0 to 4 further ones.
     assert waits_by_key(result, "sleep") == {"traffic.publishers.batch": pytest.approx(200)}
