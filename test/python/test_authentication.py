@@ -295,6 +295,7 @@ def test_a_sweep_over_transports_warns_of_nothing():
 def test_tls_takes_its_flights_and_its_described_times(fidelity, tls, connection, half_trips):
     """RFC 8446, figure 1: three flights. RFC 5246, figure 1: four. TCP adds two."""
     keys = {"network.fidelity": fidelity, "network.link.rate": "1Gbps", "network.tls": tls}
+    keys["crypto.profile"] = "x86-server"
 
     result = run(exchange(), keys=keys, scheme="tls", connection=connection)
 

@@ -121,6 +121,7 @@ def test_a_radio_that_is_still_awake_at_the_end_counts_until_it_sleeps():
 
 def test_mqtts_pings_are_no_part_of_an_authentication():
     keys = {"hosts.sensor.profile": "esp32", "network.link": {"profile": "lte-m", "jitter": "0s"}}
+    keys["network.tcp.quickAck"] = False  # or pings change which ACKs wait for an answer
     section = {"transport": "mqtt", "interval": "200s", "duration": "2000s"}
 
     silent, pinging = (means(run(keys | {"mqtt.keepAlive": t}, **section)) for t in ("0s", "45s"))
@@ -132,6 +133,7 @@ def test_mqtts_pings_are_no_part_of_an_authentication():
 
 def test_a_reconnection_between_authentications_is_no_part_of_them():
     keys = {"hosts.sensor.profile": "esp32", "network.transport": "tls", "mqtt.keepAlive": "0s"}
+    keys["network.tcp.quickAck"] = False  # or a new connection has more ACKs than an old one
     crash = {"faults": [{"type": "crash", "node": "broker", "at": "70s", "until": "80s"}]}
 
     calm, broken = (means(run(keys | faults, transport="mqtt")) for faults in ({}, crash))
@@ -283,6 +285,18 @@ def test_the_measured_bytes_are_those_of_real_sockets(fidelity, tls, section, co
 
     row = result.authentication_bytes.set_index("covers").loc[covers]
     assert row["ip_bytes"] / row["authentications"] == pytest.approx(real, rel=0.04)
+
+
+@pytest.mark.parametrize("fidelity", FIDELITIES)
+def test_a_request_on_a_new_connection_takes_ten_packets_as_on_linux(fidelity):
+    """The sensor sends SYN, ACK, data, ACK, FIN and ACK; the server SYN, ACK, data and FIN."""
+    keys = {"network.fidelity": fidelity, "network.link.delay": "50ms"}
+
+    result = run(keys, transport="tcp", **scheme(132, 92))
+
+    sensor = result.resources.groupby("node")[["tx_bytes", "rx_bytes"]].sum().loc["sensor1"] / 4
+    assert (sensor["tx_bytes"] - 132) // (TCP + PPP) == 6
+    assert (sensor["rx_bytes"] - 92) // (TCP + PPP) == 4
 
 
 @pytest.mark.parametrize("fidelity", FIDELITIES)

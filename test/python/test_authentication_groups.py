@@ -51,7 +51,9 @@ def run(*arguments, **named):
     "section", [{}, {"transport": "tcp", "connection": "open"}, {"transport": "mqtt"}], ids=str
 )
 def test_members_work_in_parallel_and_the_leader_for_each(fidelity, section):
-    rows = run(POLL, 7, keys={"network.fidelity": fidelity}, **section).authentications
+    keys = {"mqtt.noDelay": True} if section.get("transport") == "mqtt" else {}
+
+    rows = run(POLL, 7, keys={"network.fidelity": fidelity, **keys}, **section).authentications
 
     computed = 0.003 + (7 + 2) * 0.002
     assert list(rows["node"]) == ["leader1"] * 3
