@@ -208,9 +208,13 @@ TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenarioWithSscp)
 {
     const ScenarioRunFiles scenario(
         "network.topology.type: star\n"
+        "mqtt.noDelay: true\n"
         "keyVerification: {protocol: sscp, devices: 4, rounds: 100, pairs: [[1, B]],\n"
         "                  payload: 100B, topics: [{name: B, subscribers: [3, 4]}]}");
 
+    // With Nagle's algorithm, a round would take longer than the 100 ms until the next.
+    Config::SetDefault("ns3::iotledger::MqttBroker::NoDelay", BooleanValue(true));
+    Config::SetDefault("ns3::iotledger::MqttClient::NoDelay", BooleanValue(true));
     const NodeContainer server(1);
     const NodeContainer publishers(2);
     const NodeContainer subscribers(2);

@@ -329,8 +329,10 @@ TEST(Lifetimes, AResetMayArriveWithTheAcknowledgementThatReleasesData)
 {
     // With most seeds, the resets already prevent the definition of the chaincode.
     const ScenarioRunFiles run(R"(seed: 15
+mixSeed: false
+network.tcp.quickAck: false
 fabric: {chaincode: iot-service-platform, costs: none}
-workload: {workers: 4, clients: 4, rounds: [{label: request, operation: request, txNumber: 20, rateControl: {type: fixed-feedback-rate}}]}
+workload: {workers: 4, clients: 4, rounds: [{label: request, operation: request, txNumber: 20, rateControl: {type: documented-feedback-rate}}]}
 network.links: [{nodes: [client1], profile: lorawan-backhaul, jitter: 220ms, wakeTime: 150ms, sleepAfter: 440ms, natTimeout: 340ms, natAction: reset}])");
 
     EXPECT_NE(run.GetText("events.csv").find("nat-timeout"), std::string::npos);

@@ -365,6 +365,7 @@ TEST(PlatformGateway, SpeaksMtpOrSscpWithThoseBehindIt)
         "network: { topology: star, link: { delay: 30ms }, trunk: { delay: 2ms },\n"
         "           links: [{ nodes: [peer*, orderer*, client*], delay: 1ms }] }\n"
         "fabric: { BatchTimeout: 100ms }\n"
+        "mqtt: { noDelay: true }\n"
         "keyVerification: { protocol: sscp, devices: 2, rounds: 0,\n"
         "                   topics: { count: 1, subscribersPerTopic: 1 } }\n"
         "platform:\n"

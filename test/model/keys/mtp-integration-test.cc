@@ -208,7 +208,7 @@ TEST(MtpRun, AVerificationTakesFourWaysThroughTheNetwork)
         "devices: 2, rounds: 1, pairs: [[1, 2]], payload: 1B, registration: provisioned",
         "network: { topology: { type: star }, link: { rate: 1Mbps, delay: 25ms }, "
         "trunk: { rate: 1Mbps } }\n"
-        "mqtt: { packetCost: 0s, deliveryCost: 0s }\n"));
+        "mqtt: { packetCost: 0s, deliveryCost: 0s, noDelay: true }\n"));
 
     const auto row = run.GetOperations("pubcheck").at(0);
     const SharedBytes key = SharedBytes::Zeros(294); // DER of a 2,048-bit RSA public key
@@ -325,6 +325,7 @@ TEST(MtpRun, AQueueOnOneSharedMachineCostsTime)
 {
     const std::string course = "devices: 8, rounds: 1, payload: 1KB, registration: provisioned";
     const std::string shared =
+        "network.loopback: never\n" // the same links, so that only the queue differs
         "hosts: { testbed: { nodes: [\"*\"], profile: x86-server, cores: 1, shared: true } }\n";
     const std::string apart =
         "hosts: { testbed: { nodes: [\"*\"], profile: x86-server, cores: 1 } }\n";
@@ -361,11 +362,11 @@ TEST(MtpRun, AFaultThatTheRunEndedBeforeIsTold)
 {
     const ScenarioRunFiles run(
         MakeMtpScenario("devices: 3, rounds: 1, payload: 20B",
-                        "faults: [{ type: tamper-key, device: 1, target: 2, at: 10h },\n"
+                        "faults: [{ type: tamper-key, device: 1, target: 2, at: 300s },\n"
                         "  { type: compromise, devices: 1, at: 1ms }]\n"));
 
     EXPECT_EQ(run.statistics.warnings,
-              std::vector<std::string>{"faults: no tamper-key at 36000s, as the run ended before"});
+              std::vector<std::string>{"faults: no tamper-key at 300s, as the run ended before"});
     const auto last = run.GetRows("events.csv").back();
     EXPECT_EQ(last.at("node"), "device1");
     EXPECT_EQ(last.at("event"), "tamper-key-missed");

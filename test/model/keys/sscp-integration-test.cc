@@ -306,7 +306,7 @@ class SscpEquations : public ::testing::Test
               "payload: 1000B, registration: provisioned, startSpread: 0s",
               "network: { topology: { type: star }, link: { rate: 1Mbps, delay: 25ms }, "
               "trunk: { rate: 1Mbps } }\n"
-              "mqtt: { packetCost: 0s, deliveryCost: 0s }\n"
+              "mqtt: { packetCost: 0s, deliveryCost: 0s, noDelay: true }\n"
               "crypto: { profile: x86-server, topicRsaBits: 2048 }\n"))
     {
     }
