@@ -26,7 +26,6 @@ def test_messages_as_a_whole_agree_with_packets(name, tmp_path, monkeypatch):
     assert found.operations >= 50
 
 
-@pytest.mark.filterwarnings("ignore:.*quick acknowledgements")
 @pytest.mark.parametrize("devices, payload, rate, duration", [
     (20, "1KB", 30, "30s"),  # small messages fill a segment while they are held back
     (3, "2KB", 6, "60s"),  # an even and an odd number of segments
@@ -49,6 +48,7 @@ def test_slow_start_goes_on_until_a_burst_of_replies_fits_the_window(level):
     """29 replies are more than the initial window, and the last segment of each operation is acknowledged late."""
     result = il.run({
         "network": {"fidelity": level, "link": {"delay": "5ms"}},
+        "mqtt": {"noDelay": True},
         "crypto": {"execution": "modelled"},
         "keyVerification": {"devices": 30, "pairs": [[1, 2]], "payload": "1KB", "rate": 10, "duration": "2s",
                             "registration": "provisioned"}})
