@@ -189,6 +189,7 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
     length.AddLoad(key,
                    isKnown ? seconds + pauses : std::numeric_limits<double>::infinity(),
                    overrun);
+    length.AddStart();
     // The ledger settles twice: before its chaincode is defined, and afterwards.
     RunLength::Add(point, "", {"workload.settleTime", "workload.settleTime", "workload.patience"});
 }

@@ -295,6 +295,11 @@ class NetworkSection : public Section
         point.Attempt({}, [&] { point.GetSettings<BatterySpecs>() = ReadBatteries(point); });
     }
 
+    void Complete(ScenarioPoint& point) const override
+    {
+        AssumeBoards(point);
+    }
+
     void Check(ScenarioPoint& point) const override
     {
         point.Attempt({}, [&] { SetLoopbackDefaults(point); });

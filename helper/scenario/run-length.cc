@@ -44,6 +44,12 @@ RunLength::AddLoad(const std::string& key, double seconds, double overrun)
 }
 
 void
+RunLength::AddStart()
+{
+    m_hasStart = true;
+}
+
+void
 RunLength::Add(ScenarioPoint& point,
                const std::string& duration,
                const std::vector<std::string>& waits)
@@ -130,7 +136,7 @@ RunLength::FindLateFaults(const ScenarioPoint& point)
             errors[place]->value = fault.GetText("at");
         };
         // The clock of a fault without a node also counts the time that a ledger takes to start.
-        const bool countsStart = !fault.Find("node") && point.Has("fabric");
+        const bool countsStart = !fault.Find("node") && length.m_hasStart;
         const double end = length.m_longestLoad + length.m_overrun + delay +
                            (countsStart ? length.m_waits : waits);
         if (at >= limit && (limit <= end || length.m_loadKey.empty()))

@@ -50,6 +50,9 @@ class RunLength
     /// @param overrun [s] by which a slow system may prolong it
     void AddLoad(const std::string& key, double seconds, double overrun = 0);
 
+    /// Says that the loads begin only after a start, which may take as long as all waits.
+    void AddStart();
+
     /// @return the longest duration of any section, as far as `timeLimit` allows it [s].
     static double GetLongestDuration(const ScenarioPoint& point);
 
@@ -75,6 +78,7 @@ class RunLength
     double m_longestLoad{0};                                 //!< [s]
     double m_overrun{0};                                     //!< [s] of all loads
     std::string m_loadKey;                                   //!< of the longest load
+    bool m_hasStart{false};                                  //!< see AddStart
 };
 
 } // namespace iotledger

@@ -8,7 +8,6 @@
 
 #include "ns3/error-list.h"
 #include "ns3/fault-groups.h"
-#include "ns3/host-placement.h"
 #include "ns3/object-base.h"
 #include "ns3/object-factory.h"
 #include "ns3/profile-file.h"
@@ -137,7 +136,10 @@ ScenarioPoint::ReadAndCheck()
         return;
     }
     DoubtNodes(readings);
-    AssumeBoards(*this);
+    for (const auto* part : m_parts.GetAll())
+    {
+        Section::Get(part->name).Complete(*this);
+    }
     AttemptStep([this] { RunLength::SetDefaultLimit(*this); });
     if (!MayBeIncomplete())
     {

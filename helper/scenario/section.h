@@ -69,6 +69,11 @@ class Section
     {
     }
 
+    /// Adds the settings that depend on the nodes of all sections.
+    virtual void Complete(ScenarioPoint& /* point */) const
+    {
+    }
+
     /// Checks that keys fit each other. Before a sweep has set its keys, this is left out.
     virtual void Check(ScenarioPoint& /* point */) const
     {
