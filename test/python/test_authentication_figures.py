@@ -88,7 +88,14 @@ def test_the_added_energy_is_that_of_the_computation_and_the_bytes(fidelity):
                 ({"network.link.profile": "802.15.4"}, {"scheme": "tls"}),
                 ({"network.link": {"profile": "lte-m", "psm": True}}, {"transport": "tcp"}),
                 ({"network.link.profile": "lte-m", "network.fidelity": "packet"}, {}),
-                ({"network.link.profile": "lte-m", "mqtt.keepAlive": "0s"}, {"transport": "mqtt"}),
+                (
+                    {
+                        "network.link.profile": "lte-m",
+                        "network.tcp.quickAck": False,
+                        "mqtt.keepAlive": "0s",
+                    },
+                    {"transport": "mqtt"},
+                ),
                 ({"network.transport": "tls", "mqtt.keepAlive": "0s"}, {"transport": "mqtt"}),
                 ({"wifi.hall.nodes": "sensor*"}, {"transport": "tcp"}),
             ]

@@ -412,6 +412,18 @@ def _pattern(found: Sequence[_core.Place]) -> str:
     )[1:]
 
 
+def with_starting_speed(scenario: Scenario, written: str) -> Scenario:
+    """Returns a scenario in which the key has a value, if it is the speed of an assumed board.
+
+    As in a sweep, a speed replaces that board: it is a multiple of a server's.
+    """
+    places, given = _core.Places(scenario.core), scenario.core.written
+    if not written.endswith(".speed") or places.find(written, given):
+        return scenario
+    hosts = places.find(f"{written.removesuffix('speed')}cores", given)
+    return scenario.at_point({f"{host.name.removesuffix('cores')}speed": 1 for host in hosts})
+
+
 def _check_known(scenario: Scenario, key: str) -> None:
     """Refuses an unknown key as an override does, which knows the key that may have been meant."""
     try:

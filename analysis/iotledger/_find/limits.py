@@ -36,7 +36,7 @@ from . import (
 )
 from .limit_conclusion import FURTHER_RUNS
 from .limit_history import TABLE, History, Verdict
-from .limit_key import Key
+from .limit_key import Key, with_starting_speed
 from .limit_record import Limit
 from .limit_scenario import Variant, Variants, within_load
 from .limit_trial import Runner, Trial
@@ -76,7 +76,7 @@ class Search:
             warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=4)
         repetitions = scenario.repetitions
         stated = frozenset(warning.reason for warning in scenario.diagnostics)
-        scenario = scenario.at_point({})
+        scenario = with_starting_speed(scenario.at_point({}), key)
         conditions.refuse_errors(scenario)
         precision = read_heading(scenario.to_yaml()).precision
         self.clauses = conditions.parse(condition)
