@@ -107,7 +107,8 @@ def visit(
                 {
                     "network": {"link": {"profile": profile}, **(secured if tls else {})},
                     "hosts": {"publisher": {"profile": f"{folder}/board.yaml"}},
-                    "mqtt": {"keepAlive": "0s"},
+                    # A wait on the way to the subscriber would count as the board's time.
+                    "mqtt": {"keepAlive": "0s", "brokerNoDelay": True},
                     "traffic": {
                         "duration": duration,
                         "startSpread": "0s",
