@@ -142,6 +142,7 @@ def test_a_tail_of_two_in_a_thousand_breaks_a_condition_on_one_in_a_thousand():
     """With this seed, 2,000 messages have too few losses to show it."""
     scenario = {
         "seed": 3,
+        "mixSeed": False,
         "network.fidelity": "message",
         "network": {"link": {"rate": "1Mbps", "delay": "20ms", "loss": 0.002}},
         "traffic": {"duration": "200s", "publishers": {**SENSORS, "count": 100, "payload": "200B"}},
@@ -263,7 +264,8 @@ def sender(interval, qos=0, payload="100B", **more):
         (
             sender(
                 1,
-                **{"network.link.rate": "1Mbps", "network.link.duty": 0.01, "mqtt.keepAlive": "0s"},
+                mqtt={"keepAlive": "0s", "noDelay": True},
+                **{"network.link.rate": "1Mbps", "network.link.duty": 0.01},
             ),
             0.01 * 1e6 / 8 / 175,
             "network.link.duty",
@@ -293,6 +295,7 @@ def sender(interval, qos=0, payload="100B", **more):
                 **{
                     "network.links": [{"nodes": ["publisher1", "subscriber1"], "delay": "50ms"}],
                     "mqtt.mosquitto": "2.0.13",
+                    "mqtt.noDelay": True,
                 },
             ),
             20 / 0.1,
@@ -303,6 +306,7 @@ def sender(interval, qos=0, payload="100B", **more):
                 1,
                 **{
                     "mqtt.keepAlive": "0s",
+                    "mqtt.noDelay": True,
                     "network.links": [
                         {"nodes": ["subscriber1"], "delay": "1ms"},
                         {"nodes": ["publisher1"], "rate": "1Mbps", "duty": 0.01},

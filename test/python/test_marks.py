@@ -23,6 +23,11 @@ KNOWN["link with a fault"] = {**KNOWN["link"], "faults": [SPECK]}
 long = pytest.mark.long
 
 
+def with_draws(name, seed):
+    """Return a known scenario with a seed that was chosen for its unmixed numbers."""
+    return {**KNOWN[name], "seed": seed, "mixSeed": False}
+
+
 def test_rare_events_have_the_exact_bounds():
     assert tuple(Spread(0.0, trials=100).interval(0.95)) == pytest.approx(
         (0, 1 - 0.025 ** (1 / 100))
@@ -91,7 +96,7 @@ def test_few_seeds_get_a_wrong_verdict_without_a_mark(quick, name, condition, tr
 
 @long
 def test_the_worst_run_is_marked_if_the_pooled_loss_may_pass(quick):
-    asked = {**KNOWN["rare-loss"], "seed": 1214, "require": "loss < 0.23%"}
+    asked = {**with_draws("rare-loss", 1214), "require": "loss < 0.23%"}
 
     answer = il.sweep(asked, repetitions=5).answer
 
@@ -101,7 +106,7 @@ def test_the_worst_run_is_marked_if_the_pooled_loss_may_pass(quick):
 
 @long
 def test_repetitions_of_a_short_round_say_that_it_is_short(quick):
-    answer = il.sweep({**KNOWN["fabric-size"], "seed": 1227}, repetitions=5).answer
+    answer = il.sweep(with_draws("fabric-size", 1227), repetitions=5).answer
 
     assert "too short" in " ".join(answer.warnings)
 
@@ -119,7 +124,7 @@ def test_overload_is_shown_by_run_compare_and_sensitivity():
 
 @long
 def test_one_lucky_row_makes_no_significant_difference(quick):
-    a, b = (il.sweep({**KNOWN["outage"], "seed": seed}, repetitions=5) for seed in (1219, 1222))
+    a, b = (il.sweep(with_draws("outage", seed), repetitions=5) for seed in (1219, 1222))
     comparison = il.compare(a, b)
 
     assert comparison.select()["p_value"].min() < 0.05

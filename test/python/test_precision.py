@@ -170,8 +170,9 @@ def test_the_search_encloses_the_undecided_values(start):
 def test_the_range_of_find_contains_the_limit_and_its_value_is_no_overload(precision):
     settings, key, truths = known_answers.known_limit()
     condition = "mean latency < 1.0s"
+    settings = {**settings, "seed": 1197, "mixSeed": False, "budget": "4s"}
 
-    limit = il.find({**settings, "seed": 1197, "budget": "4s"}, key, condition, precision=precision)
+    limit = il.find(settings, key, condition, precision=precision)
 
     assert limit.range[0] <= limit.value <= truths[condition] == 197 < limit.range[1]
 
