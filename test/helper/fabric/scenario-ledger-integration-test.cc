@@ -274,7 +274,9 @@ TEST(ScenarioLedgerRun, TellsWhenTheLoadBeganFromWhichFaultsCount)
 
 TEST(ScenarioLedgerRun, TellsOfFaultsThatItEndedBefore)
 {
+    // Only a stored scenario may have a fault that is so clearly late.
     const ScenarioRunFiles run(MakeSmallLedger("organizations: [{ name: Org1, peers: 2 }]") +
+                               "format: 2\n"
                                "faults: [{ type: crash, node: orderer1, at: 10h },\n"
                                "  { type: crash, node: peer2.org1, at: 1ms, until: 5h }]\n");
 

@@ -94,7 +94,7 @@ TEST(VerificationRun, BridgedBrokersServeTheDevicesInTurn)
     const auto verify = [](const std::string& brokers, const std::string& network) {
         return ScenarioRunFiles("network: { topology: { type: star }, trunk: { delay: 3ms }" +
                                 network + " }\ncrypto: { rsaBits: 1024, execution: modelled }\n" +
-                                "mqtt: { bridgedBrokers: " + brokers + " }\n" +
+                                "mqtt: { noDelay: true, bridgedBrokers: " + brokers + " }\n" +
                                 "keyVerification: { devices: 7, rounds: 3, payload: 1KB, "
                                 "registration: provisioned }\n");
     };
