@@ -154,7 +154,10 @@ TEST_P(TrafficOutages, OtherMembersTakeOverASharedSubscription)
 TEST_P(TrafficOutages, LinkThatIsBackWithinTheKeepAliveOnlyDelays)
 {
     const auto outcome = Run("{ type: link-down, node: publisher3, at: 20s, until: 40s }, "
-                             "{ type: link-down, node: publisher3, at: 30s, until: 50s }");
+                             "{ type: link-down, node: publisher3, at: 30s, until: 50s }",
+                             "",
+                             "count: 1",
+                             ", tcp: { quickAck: false }");
 
     EXPECT_EQ(outcome.lost, Causes{});
     ASSERT_EQ(outcome.heard.size(), 1U);
