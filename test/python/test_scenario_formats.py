@@ -217,10 +217,11 @@ def test_a_stored_scenario_gets_a_key_in_a_map_that_it_lacks():
     assert points[1]["mqtt"]["rateLimit"]["storedMessages"] == 0
 
 
-def test_a_stored_sweep_over_configurations_waives_what_they_leave_out():
-    Path("plain.conf").write_text("listener 1883\nallow_anonymous true\n")
-    Path("limited.conf").write_text("listener 1883\nallow_anonymous true\nmemory_limit 1000000\n")
-    text = f"{TRAFFIC}\nmqtt: {{ qos: 1 }}\nsweep: {{ mqtt.config: [plain.conf, limited.conf] }}"
+def test_a_stored_sweep_that_reads_a_configuration_waives_what_that_leaves_out():
+    """The file is not embedded, because the two releases of mosquitto read it differently."""
+    Path("own.conf").write_text("listener 1883\nallow_anonymous true\nmemory_limit 1000000\n")
+    sweep = "sweep: { mqtt.mosquitto: [2.0.11, 2.0.22] }"
+    text = f"{TRAFFIC}\nmqtt: {{ config: own.conf }}\n{sweep}"
     Path("then.yaml").write_text(f"format: 1\n{text}")
     Path("today.yaml").write_text(text)
 
