@@ -360,7 +360,7 @@ def test_only_authentications_that_meet_a_fault_are_late_or_fail(fidelity, trans
     "keys, fastest, slowest",
     [
         ({"wifi.hall": {"nodes": "sensor*", "delay": "1ms"}}, 0.002, 0.05),
-        ({"network.link": "lte-m"}, 0.1, 3),
+        ({"network.link": "lte-m", "network.trunk.delay": "0s"}, 0.1, 3),
     ],
 )
 def test_each_transport_works_in_a_cell_and_over_a_radio(
