@@ -345,6 +345,7 @@ def test_run_compare_and_find_print_the_line_and_have_it_in_their_json(
         "mosquitto": [1, 2],
         "lte-m": [1],
         "wifi": [2],
+        "raspberry-pi-4": [1, 2],  # the publishers' board
         "x86-server": [1, 2],
     }
 
