@@ -6,6 +6,7 @@
 
 #include "small-network.h"
 
+#include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/internet-stack-helper.h"
 #include "ns3/ipv4-address-helper.h"
@@ -14,7 +15,6 @@
 #include "ns3/star-topology.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
-
 
 #ifdef __GLIBC__
 #include <malloc.h>
@@ -212,6 +212,7 @@ TEST_P(MessageChannelTest, ASmallReceiveBufferHoldsALargeMessageUp)
 TEST_P(MessageChannelTest, SmallMessagesWaitForAnAcknowledgementUnlessNoDelayIsSet)
 {
     constexpr int MESSAGES = 200;
+    m_tcp->SetAttribute("QuickAck", BooleanValue(false));
     auto star = CreateObject<StarTopology>();
     star->SetAttribute("LinkDelay", TimeValue(MilliSeconds(50)));
     Build(star, 1);
