@@ -20,10 +20,9 @@ import subprocess
 import sys
 import time
 from collections import deque
+from importlib import metadata
 from pathlib import Path
 from typing import IO, Iterator
-
-import paho.mqtt
 
 from .._calibrate import load_generator
 from .._calibrate.broker_workloads import Pattern, Workload
@@ -77,16 +76,16 @@ def measure_latency(point: LatencyPoint) -> tuple[float, float]:
     """Return the mean latency, and Paho's CPU time for a message sent or received [s]."""
     with delayed_link(point.delay), Mosquitto(CONFIG) as broker:
         clients = stock_clients.Clients(broker.port, point.qos)
+        load = point.clients, point.payload, point.arrivals
         if point.pattern is Pattern.VERIFICATION:
             for number in range(1, point.clients + 1):
                 clients.add(DISTANT, ["mtp/verify", "mtp/data", f"mtp/device/{number}"])
-            measure = stock_clients.time_verifications
+            latency = stock_clients.time_verifications(clients, *load)
         else:
             for _ in range(point.clients):
                 clients.add(DISTANT)
             clients.add(ADDRESS, ["telemetry/#"])
-            measure = stock_clients.time_readings
-        latency = measure(clients, point.clients, point.payload, point.arrivals)
+            latency = stock_clients.time_readings(clients, *load)
         return latency, clients.busy / clients.packets
 
 
@@ -110,7 +109,8 @@ def measure_scatter(outage: float) -> float:
         for output in outputs:
             output.readline()
         broker.restart(after=outage)
-        return statistics.stdev(float(output.readline()) for output in outputs)
+        times = [float(output.readline()) for output in outputs]
+    return statistics.stdev(times)
 
 
 def main() -> None:
@@ -118,7 +118,7 @@ def main() -> None:
     _configure(f"link set dev lo up mtu {MTU}")
     load_generator.allow_files(4 * max(point.clients for point in LATENCIES))
     print(
-        f"# mosquitto {package_version()}, Paho {paho.mqtt.__version__}, Linux "
+        f"# mosquitto {package_version()}, Paho {metadata.version('paho-mqtt')}, Linux "
         f"{os.uname().release}, {_name_processor()}, {os.cpu_count()} processors"
     )
     table = csv.writer(sys.stdout, lineterminator="\n")
