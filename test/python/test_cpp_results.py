@@ -23,12 +23,13 @@ require: p95 latency < 50ms
 network: { fidelity: message, link: { jitter: 1ms } }
 crypto: { profile: board.yaml }
 traffic: { duration: 10s, publishers: { count: 2, interval: 1s } }
-faults: [{ type: crash, node: broker, at: 1h }]
+include: late.yaml
 sweep:
   network.link.delay: [5ms, 80ms]
   mqtt.qos: [1]
   repetitions: 2
 """
+LATE_FAULT = "faults: [{ type: crash, node: broker, at: 1h }]"  # a warning, in an included file
 ONE_POINT = ("network.link.delay=80ms", "mqtt.qos=1")
 
 
@@ -50,7 +51,8 @@ def runs_in(result):
 def study(tmp_path_factory):
     """A scenario with the results of both programs; to be read only."""
     folder = tmp_path_factory.mktemp("study")
-    shutil.copy(PROGRAM.parents[2] / "profiles" / "esp32.yaml", folder / "board.yaml")
+    shutil.copy(PROGRAM.parents[2] / "profiles" / "raspberry-pi-4.yaml", folder / "board.yaml")
+    (folder / "late.yaml").write_text(LATE_FAULT, encoding="utf-8")
     (folder / "plant.yaml").write_text(SWEEP, encoding="utf-8")
     simulate(folder / "plant.yaml", folder / "cpp")
     il.sweep(folder / "plant.yaml", out=folder / "python", jobs=1)

@@ -68,7 +68,6 @@ def load_server(rate, duration, has_tasks=False, **keys):
         ),
     ],
 )
-@pytest.mark.filterwarnings("ignore:.*loopback")
 def test_an_overloaded_server_delivers_all_that_it_computes(rate, has_tasks, keys, capacity):
     replies = load_server(rate, 6, has_tasks, **keys).devices["time_s"]
 
@@ -79,7 +78,9 @@ def test_an_overloaded_server_delivers_all_that_it_computes(rate, has_tasks, key
 @pytest.mark.parametrize("has_tasks", [False, True])
 @pytest.mark.parametrize("transport", ["tcp", "tls"])
 def test_a_server_with_one_core_is_an_m_d_1_queue(has_tasks, transport):
-    result = load_server(30, 200, has_tasks, **{"network.transport": transport})
+    keys = {"network.transport": transport, "mqtt.noDelay": True}
+
+    result = load_server(30, 200, has_tasks, **keys)
 
     load = 30 * SERVICE
     wait = load * SERVICE / (2 * (1 - load))  # Pollaczek and Khinchine
@@ -181,7 +182,9 @@ def test_the_methods_mention_cryptography_only_if_a_profile_was_charged(tmp_path
 def test_the_methods_say_where_the_cost_of_each_operation_comes_from(tmp_path):
     work = {"puf": 1, "sha-256": 2, "rsa-oaep-decrypt(1500)": 1}
 
-    text = describe_methods(tmp_path, work, "crypto: { operations: { puf: 1ms } }")
+    crypto = "crypto: { profile: x86-server, operations: { puf: 1ms } }"
+
+    text = describe_methods(tmp_path, work, crypto)
 
     assert "The costs of puf were given in the scenario." in text
     assert "For the profile x86-server, the costs of sha-256 were measured." in text

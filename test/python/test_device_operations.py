@@ -208,7 +208,7 @@ async def open_loop(node, rate):
 
 
 def at_rate(rate, duration="20s", **keys):
-    scenario = logins(duration=duration, **keys)
+    scenario = logins(duration=duration, mqtt={"noDelay": True}, **keys)  # as the formulas assume
     sensor = {"program": open_loop, "startDelay": "2s", "parameters": {"rate": rate}}
     scenario["devices"]["sensor"] = sensor
     return scenario

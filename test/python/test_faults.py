@@ -29,6 +29,8 @@ def crash_each_role(name, out):
     if name == "sscp-topics":
         # Real keys take most of this scenario's time.
         scenario.set("crypto.topicRsaBits", 1024).set("crypto.rsaBits", 1024)
+    if name == "platform-data":
+        scenario.set("approximate", True)  # the outage of its queue broker is a short one
     plain = il.run(scenario, out=out / "plain")
     shipped_faults = yaml.safe_load(scenario.to_yaml())["faults"]
     start = plain.events.loc[plain.events["event"] == "load-began", "time_s"].sum()

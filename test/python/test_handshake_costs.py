@@ -172,7 +172,13 @@ def test_a_secure_element_verifies_certificates_in_every_scheme() -> None:
     [("x509-verify", True), ("hmac-sha-256", True), ("sha-256", True), ("ecdsa-p256-sign", False)],
 )
 def test_a_given_time_is_unused_only_if_it_changes_nothing(name: str, is_used: bool) -> None:
-    result = il.run(make_scenario({"hosts.sensor.operations": {name: "20ms"}}))
+    scenario = make_scenario({"hosts.sensor.operations": {name: "20ms"}})
+    if not is_used:
+        with pytest.raises(il.ScenarioError, match=f"{name}: no effect"):
+            il.run(scenario)
+        scenario = il.Scenario.parse(scenario.to_yaml())  # a stored one is not refused
+
+    result = il.run(scenario)
 
     assert (result.authentications["latency_s"].min() > 0.02) == is_used
     assert any(name in str(warning) for warning in result.diagnostics) != is_used
