@@ -51,7 +51,7 @@ CUT_OFF = {
 
 @pytest.mark.long
 def test_a_link_has_to_carry_what_is_published(quick):
-    limit = il.find(devices(), RATE, LOSS, start="20kbps")
+    limit = il.find({**devices(), "mqtt.noDelay": True}, RATE, LOSS, start="20kbps")
 
     assert (
         limit.value == pytest.approx(NEEDED, rel=0.06) and limit.kind == "link"
