@@ -71,12 +71,12 @@ def test_a_failure_is_shrunk_saved_and_shown(designs, capsys):
 
 @pytest.mark.long
 def test_the_result_does_not_depend_on_the_processes(designs):
-    alone = il.explore("billing.yaml", 60, jobs=1)
+    alone = il.explore("billing.yaml", 80, jobs=1)
     with ProcessPoolExecutor(2, get_context("spawn")) as executor:
-        elsewhere = il.explore("billing.yaml", 60, executor=executor)
+        elsewhere = il.explore("billing.yaml", 80, executor=executor)
 
     assert alone.failures
-    assert alone == elsewhere == il.explore("billing.yaml", 60, jobs=3)
+    assert alone == elsewhere == il.explore("billing.yaml", 80, jobs=3)
 
 
 @pytest.mark.long
