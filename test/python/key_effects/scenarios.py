@@ -126,7 +126,7 @@ SCENARIOS = {
     "faults": (
         TELEMETRY,
         {
-            "mqtt": {"qos": 1, "persistence": True},
+            "mqtt": {"qos": 1, "persistence": True, "autosaveInterval": "500ms"},
             "faults": [
                 {
                     "type": "degrade",

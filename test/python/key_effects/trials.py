@@ -40,6 +40,8 @@ VALUES = {
     "topic": ["other/{node}", "other/#"],
     "nodes": [["publisher2"], ["publisher*"], ["*"]],
     "profile": ["esp32", "x86-server", "lte-m", "nb-iot", "aws-iot-core"],
+    "crypto.profile": ["raspberry-pi-4"],  # no server runs on a microcontroller
+    "devices.startSpread": ["3s"],
     "fabric.costs": ["none"],
     "fabric.version": ["2.4", "3.1"],
     "crypto.operations": [{"sha-256": "3ms"}],
