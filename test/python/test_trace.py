@@ -201,6 +201,7 @@ def test_under_load_a_message_passes_the_times_of_its_own_row(fidelity):
         {"count": 5, "interval": "10ms"},
         mqtt={"qos": 1, "sendMaximum": 3, "packetCost": "1ms"},
     )
+    scenario["network"]["autoPackets"] = False  # else this loss gets packets at both levels
     result = il.run(
         il.Scenario.of(scenario).set("traffic.duration", "1s").set("network.transport", "tls")
     )
