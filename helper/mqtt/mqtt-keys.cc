@@ -315,11 +315,11 @@ DescribeMqtt()
         Attribute("mqtt.reconnectJitter", "MqttClient", "ReconnectJitter")
             .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).AsTimer(),
         Attribute("mqtt.noDelay", "MqttClient", "NoDelay") // and the broker's
-            .RelievedByChange("false", "true"),
+            .RelievedByChange("false", "true").AsLimit(),
         Own("mqtt.brokerNoDelay", Form::FLAG, "false",
             "Whether the configured brokers set TCP_NODELAY on the sockets that they accept, even "
             "if mqtt.noDelay is false (mosquitto's set_tcp_nodelay). The sockets of clients and "
-            "bridges do not change. Default: true with mqtt.webSocket, as in libwebsockets.").Optional().Needs(nagle),
+            "bridges do not change. Default: true with mqtt.webSocket, as in libwebsockets.").Optional().Needs(nagle).AsLimit(),
         Own("mqtt.webSocket", Form::FLAG, "false",
             "Whether simulated MQTT clients and bridges connect through WebSocket (RFC 6455): ws "
             "over TCP, or wss if network.transport is tls. The HTTP upgrade adds one round trip to "
