@@ -45,6 +45,7 @@ mqtt: { bridgedBrokers: 3 }
 """,
 }
 ROUGH = {
+    "network.autoPackets": False,  # partitions have no packet level
     "network.link.loss": 0.03,
     "network.trunk.loss": 0.01,
     "network.transport": "tls",
