@@ -50,7 +50,7 @@ def test_ns_log_prints_with_the_prefixes_of_ns3():
         check=True,
     ).stderr
 
-    assert logged.startswith("+1.000000000s 1 MqttBroker:Launch(): [INFO ] listening on port 1883")
+    assert logged.startswith("+1.000000000s 1 MqttBroker:Listen(): [INFO ] listening on port 1883")
 
 
 @pytest.mark.parametrize("protocol, sending", [("mtp", "datasend"), ("sscp", "topic-send")])
