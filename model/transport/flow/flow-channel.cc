@@ -893,7 +893,9 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
     {
         const Steps received =
             next > m_firstFlight ? m_flights[next - 1].last : m_other->m_lastReceived;
-        if (received > 0 && sent < received + m_settings->delAckTimeout.GetTimeStep())
+        // A stand-in for a peer in another partition may have received more since the answer left.
+        if (received > 0 && received <= sent &&
+            sent < received + m_settings->delAckTimeout.GetTimeStep())
         {
             m_interactiveUntil = NEVER;
         }
