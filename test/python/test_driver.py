@@ -461,6 +461,16 @@ def test_only_a_crash_in_saving_a_precompiled_header_is_compiled_again(
     assert (done.returncode, done.stderr) == (code, f"{error}\n" if code else "")
 
 
+def test_the_compiler_cache_does_not_see_an_outdated_precompiled_header(tmp_path):
+    (tmp_path / "all.h.gch").write_text("outdated")
+    write_program(tmp_path / "compiler", "ls > seen")
+    arguments = ["./compiler", "-x", "c++-header", "-o", "all.h.gch", "all.h"]
+
+    subprocess.run([ROOT / "tools/launch-compiler.sh", *arguments], cwd=tmp_path, check=True)
+
+    assert (tmp_path / "seen").read_text().split() == ["compiler", "seen"]
+
+
 def test_the_times_of_a_build_are_those_of_the_manual():
     script = (ROOT / "tools" / "build-times.sh").read_text()
     manual = (ROOT / "doc" / "install.rst").read_text()
