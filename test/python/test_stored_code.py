@@ -212,7 +212,9 @@ def test_sources_next_to_the_users_results_are_the_users_own():
 
 
 def test_an_installed_function_that_the_users_result_names_is_not_asked_about():
-    Path("own.yaml").write_text("check: 'builtins:print'\ntraffic: { duration: 2s, publishers: { count: 1 } }\n")
+    Path("own.yaml").write_text(
+        "check: 'builtins:print'\ntraffic: { duration: 2s, publishers: { count: 1 } }\n"
+    )
     il.sweep("own.yaml", out="mine")
 
     assert call("check", "mine/scenario.yaml", stream=io.TextIOWrapper)[0] == 0
