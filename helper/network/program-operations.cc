@@ -148,7 +148,6 @@ AddKeyOperations(const ScenarioPoint& point, bool isBroker, ProgramOperations& o
 void
 AddLedgerOperations(const ScenarioPoint& point, ProgramOperations& operations)
 {
-    operations.ofAnyLength.insert("sha-256");
     operations.named.insert({"ecdsa-p256-sign", "ecdsa-p256-verify", "x509-verify"});
     if (point.Has("platform")) // for keys of enrollments, and for sealed data
     {
@@ -209,6 +208,13 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     if (usesLedger)
     {
         AddLedgerOperations(point, operations);
+    }
+    // These nodes neither sign transactions nor hash content.
+    const bool isBehindGateway = (role == "application" || role == "provider") && usesMqtt &&
+                                 point.Has("platform.gateways") && !point.Has("storage.objects");
+    if (usesLedger && !isBehindGateway && role != "camera" && role != "queue")
+    {
+        operations.ofAnyLength.insert("sha-256");
     }
     if (usesLedger && hasTls)
     {
