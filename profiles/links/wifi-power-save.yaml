@@ -24,4 +24,4 @@ measured:
   estimated: true
   note: The energy per beacon comes from one of the compared sources.
   source: doc/sleep.rst
-  error: { of: current and delay, quantities: energy, values: 2, ratios: [0.64, 1.1] }
+  error: { of: current and delay, quantities: energy, values: 2, ratios: [0.64, 1.09] }

@@ -26,12 +26,17 @@ STORED_MESSAGES = (
         b"broker does neither, so a subscriber catches up sooner and loses less.\n",
     ),
 )
+# The errors that the profiles of Wi-Fi state today, and stated before.
+STATED_ERRORS = (
+    (rb"ratios: \[0\.22, 1\.08\]", b"ratios: [0.21, 1.08]"),
+    (rb"ratios: \[0\.64, 1\.09\]", b"ratios: [0.64, 1.1]"),
+)
 
 
 def list_former_contents(content: bytes) -> list[bytes]:
     """Return the contents that a profile's file may have had with the same costs."""
     last = MICROCONTROLLER.sub(b"", content)
-    for today, former in STORED_MESSAGES:
+    for today, former in (*STORED_MESSAGES, *STATED_ERRORS):
         last = re.sub(today, former, last)
     without_libraries = ROW_LIBRARIES.sub(b"", last)
     texts = [content, last, without_libraries, ADDED_ROWS.sub(b"", without_libraries)]
