@@ -175,7 +175,8 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
         loads.back().isStateful = areStateful[loads.size() - 1];
         seconds += loads.back().duration;
         const double offered = loads.back().rate * loads.back().duration;
-        overrun += lastBlock + std::max<double>(round.txNumber, offered) / SLOWEST_RATE;
+        overrun += lastBlock +
+                   std::max<double>(static_cast<double>(round.txNumber), offered) / SLOWEST_RATE;
         if (round.txNumber > 0 && loads.back().duration == 0)
         {
             length.AddWait(FindReplayLength(round.rateControl, workload.CountWorkers(round)));

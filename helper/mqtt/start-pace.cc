@@ -88,10 +88,12 @@ CountStartingClients(const ScenarioPoint& point)
     {
         for (const auto& party : parties->entries)
         {
-            clients.Add("authentication", quantity::ParseCount(party.value.text).value_or(0));
+            const auto nodes = quantity::ParseCount(party.value.text).value_or(0);
+            clients.Add("authentication", static_cast<double>(nodes));
         }
     }
-    const double bridges = std::max<std::size_t>(point.GetEntries("mqtt.bridges").size(), 1);
+    const double bridges =
+        std::max(static_cast<double>(point.GetEntries("mqtt.bridges").size()), 1.0);
     clients.Add("broker", count("mqtt.bridgedBrokers") * bridges, true);
     return clients;
 }

@@ -120,7 +120,7 @@ struct HiddenPassword
         const bool canFit = length > 0 && size + length * placeholders == password.size();
         for (std::size_t at = 0; canFit && at <= size; ++at)
         {
-            const auto node = password.substr(at, length);
+            auto node = password.substr(at, length);
             if (own ? PutNodeInPassword(*own, node) == password : IsInstance(password, node))
             {
                 return node;

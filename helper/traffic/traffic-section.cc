@@ -62,7 +62,8 @@ EstimateDrain(const ScenarioPoint& point)
     for (const auto& group : point.Get<TrafficSettings>().publishers)
     {
         const double sent = group.CountMessages(point.GetLength(DURATION));
-        const double size = quantity::ParseSize(group.fields.at("payload")).value_or(0);
+        const auto size =
+            static_cast<double>(quantity::ParseSize(group.fields.at("payload")).value_or(0));
         const double each = sent / std::max(group.count, 1U);
         inbound = std::max({inbound,
                             pass(delays ? each : 0, limits->publishes),

@@ -26,22 +26,8 @@ class MqttWebSocketStall::Writer : public LayeredChannel
         : LayeredChannel(below),
           m_stall(std::move(stall))
     {
-        m_below->SetReceivedCallback([this](const SharedBytes& packet) {
-            const Ptr<Writer> alive(this);
-            m_stall->Turn(std::max<uint64_t>(packet.GetSize() / READ_CHUNK, 1));
-            if (m_received)
-            {
-                m_received(packet);
-            }
-        });
-        m_below->SetClosedCallback([this](CloseReason reason) {
-            const Ptr<Writer> alive(this);
-            Discard();
-            if (const auto closed = std::exchange(m_closed, nullptr))
-            {
-                closed(reason);
-            }
-        });
+        m_below->SetReceivedCallback([this](const SharedBytes& packet) { HandlePacket(packet); });
+        m_below->SetClosedCallback([this](CloseReason reason) { HandleEnd(reason); });
     }
 
     void Send(const SharedBytes& packet) override
@@ -118,6 +104,26 @@ class MqttWebSocketStall::Writer : public LayeredChannel
     }
 
   private:
+    void HandlePacket(const SharedBytes& packet)
+    {
+        const Ptr<Writer> alive(this);
+        m_stall->Turn(std::max<uint64_t>(packet.GetSize() / READ_CHUNK, 1));
+        if (m_received)
+        {
+            m_received(packet);
+        }
+    }
+
+    void HandleEnd(CloseReason reason)
+    {
+        const Ptr<Writer> alive(this);
+        Discard();
+        if (const auto closed = std::exchange(m_closed, nullptr))
+        {
+            closed(reason);
+        }
+    }
+
     void Discard()
     {
         m_packets.clear();
