@@ -177,10 +177,12 @@ TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenario)
 {
     const ScenarioRunFiles scenario(
         "network.topology.type: star\n"
+        "crypto.profile: x86-server\n"
         "keyVerification: {devices: 4, rounds: 100, pairs: [[1, 3]], payload: 100B}");
 
     const NodeContainer server(1);
     const NodeContainer devices(4);
+    HostProfileHelper("x86-server").Install(devices); // a board's draws scatter beyond the bound
     KeyVerificationHelper keys(BuildStar(server, devices)->GetAddress(server.Get(0)));
     keys.SetAttribute("Interval", TimeValue(Time()));
     keys.InstallRegistry(MqttBrokerHelper().Install(server));
@@ -208,6 +210,7 @@ TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenarioWithSscp)
 {
     const ScenarioRunFiles scenario(
         "network.topology.type: star\n"
+        "crypto.profile: x86-server\n"
         "mqtt.noDelay: true\n"
         "keyVerification: {protocol: sscp, devices: 4, rounds: 100, pairs: [[1, B]],\n"
         "                  payload: 100B, topics: [{name: B, subscribers: [3, 4]}]}");
@@ -219,6 +222,7 @@ TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenarioWithSscp)
     const NodeContainer publishers(2);
     const NodeContainer subscribers(2);
     const NodeContainer devices(publishers, subscribers);
+    HostProfileHelper("x86-server").Install(devices); // a board's draws scatter beyond the bound
     KeyVerificationHelper keys(BuildStar(server, devices)->GetAddress(server.Get(0)));
     keys.SetAttribute("Protocol", StringValue("sscp"));
     keys.SetAttribute("Topic", StringValue("B"));
