@@ -142,7 +142,7 @@ measured:
   setup: Fabric 2.4.3 on two-core VMs
   note: 'All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %. The compared runs were kept out of the fit. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: disk sync.'
   source: doc/fabric-validation.rst
-  error: {of: latency and throughput of writes and small reads, quantities: [latency, throughput], values: 135, median: 0.078, within15: 0.719, largest: 0.47}
+  error: {of: latency and throughput of writes and small reads, quantities: [latency, throughput], values: 135, median: 0.08, within15: 0.719, largest: 0.47}
   range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], operations: [reads, writes], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.016], tps: [0.446, 116], transactionsPerBlock: [1.15, 100], envelopeBytes: [4860, 6790]}
   largeMachines:
     error: {of: peak throughput on 19 to 24 cores, quantities: [throughput], values: 6, ratios: [0.8, 1.1]}

@@ -26,10 +26,11 @@ STORED_MESSAGES = (
         b"broker does neither, so a subscriber catches up sooner and loses less.\n",
     ),
 )
-# The errors that the profiles of Wi-Fi state today, and stated before.
+# The errors that the profiles of Wi-Fi and Fabric state today, and stated before.
 STATED_ERRORS = (
     (rb"ratios: \[0\.22, 1\.08\]", b"ratios: [0.21, 1.08]"),
     (rb"ratios: \[0\.64, 1\.09\]", b"ratios: [0.64, 1.1]"),
+    (rb"values: 135, median: 0\.08\b", b"values: 135, median: 0.078"),
 )
 
 
