@@ -90,12 +90,6 @@ OmissionRecorder::BeginLoad()
     }
 }
 
-Time
-OmissionRecorder::GetLoadTime() const
-{
-    return Simulator::Now() - m_loadBegan.value_or(Time());
-}
-
 void
 OmissionRecorder::Add(const std::string& key, const std::string& text)
 {

@@ -42,8 +42,6 @@ class OmissionRecorder
     void WatchRadios(); //!< the nodes are connected
     void BeginLoad();   //!< the first call discards the traffic of the set-up
 
-    Time GetLoadTime() const; //!< @return since the first load began, or else the run
-
     void Add(const std::string& key, const std::string& text); //!< see OmissionList
 
     /// @return the warnings. They have no location, since a run reads a copy of the scenario.
