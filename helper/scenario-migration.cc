@@ -431,6 +431,7 @@ constexpr FormerSetting SETTINGS_OF_FORMAT_1[]{
          return !m.ListValues("crypto.operations.*").empty() ||
                 !m.ListValues("hosts.*.operations.*").empty();
      }},
+    {"mqtt.ackFirst", "true"},
     {"mqtt.bridge.noDelay", // which follows mqtt.noDelay today
      "true",
      [](Migration& m) {
@@ -482,6 +483,7 @@ KeepDefaultsOfFormat1(Migration& migration)
     migration.KeepDefault("devices.startSpread", "1s");
     migration.KeepDefault("hosts.*.ledgerSpeed", "1");
     migration.KeepDefault("hosts.*.microcontroller", "false");
+    migration.KeepDefault("mqtt.acceptCost", "23us");
 }
 
 /// A host's profile neither slowed the ledger's programs nor kept a server from running there.

@@ -332,6 +332,7 @@ MqttClient::Disconnect(MqttDisconnect disconnect)
     if (m_state == State::CONNECTED)
     {
         m_state = State::LEAVING;
+        m_link.SendHeldAcks();
         m_link.Send(Encode(std::move(disconnect)), leave);
     }
     else if (m_state != State::IDLE && m_state != State::LEAVING && m_state != State::CLOSED)
@@ -413,6 +414,7 @@ MqttClient::Settle()
         m_state = State::SUSPENDING;
         m_session.Close();
         m_keepAliveTimer.Stop();
+        m_link.SendHeldAcks();
         m_link.Send(Encode(MqttDisconnect()), [this] { m_link.Shutdown(); });
     }
     else if (isDone && m_extras->wantsSuspension && m_state < State::SUSPENDING)
@@ -608,6 +610,7 @@ MqttClient::StopApplication()
     SetCallbacks(nullptr, nullptr, nullptr);
     if (m_state == State::CONNECTED)
     {
+        m_link.SendHeldAcks();
         m_link.SendPaid(Encode(MqttDisconnect()));
     }
     m_link.Close();
@@ -642,6 +645,14 @@ MqttClient::AddConnection(TypeId tid)
             BooleanValue(false),
             MakeBooleanAccessor(&MqttClient::m_noDelay),
             MakeBooleanChecker())
+        .AddAttribute("AckFirst",
+                      "false: a client sends the PUBACK or PUBCOMP of a message after its program "
+                      "has handled the message and published any answer, as Paho does. true: it "
+                      "sends them first, as libmosquitto does. With Nagle's algorithm, the answer "
+                      "then waits for TCP to acknowledge them.",
+                      BooleanValue(false),
+                      MakeBooleanAccessor(&MqttClient::m_acksFirst),
+                      MakeBooleanChecker())
         .AddAttribute("UserName",
                       "The user name (MQTT 5.0, 3.1.3.5); empty: none.",
                       StringValue(),
@@ -1139,16 +1150,14 @@ void
 MqttClient::HandlePublish(const MqttPacket& packet, uint32_t bytes, Time arrived)
 {
     const auto& publish = std::get<MqttPublish>(packet);
-    if (publish.qos == 2 || (publish.qos == 1 && !HasManualAck()))
-    {
-        m_link.SendPaid(m_session.Answer(packet));
-    }
     if (publish.qos == 2)
     {
+        m_link.SendPaid(m_session.Answer(packet));
         m_session.Hold({publish, bytes});
         return;
     }
-    Deliver(publish, bytes, arrived);
+    const bool isAcknowledged = publish.qos == 1 && !HasManualAck();
+    Deliver(publish, bytes, arrived, isAcknowledged ? m_session.Answer(packet) : SharedBytes());
 }
 
 void
@@ -1156,14 +1165,12 @@ MqttClient::HandlePubrel(const MqttPacket& packet, Time arrived)
 {
     const SharedBytes pubcomp = m_session.Answer(packet);
     const auto held = m_session.Release(std::get<MqttPubrel>(packet).packetId);
-    if (!held || !HasManualAck())
+    if (!held)
     {
         m_link.SendPaid(pubcomp);
+        return;
     }
-    if (held)
-    {
-        Deliver(held->publish, held->packetBytes, arrived);
-    }
+    Deliver(held->publish, held->packetBytes, arrived, HasManualAck() ? SharedBytes() : pubcomp);
 }
 
 void
@@ -1176,8 +1183,16 @@ MqttClient::DiscardUnreleased()
 }
 
 void
-MqttClient::Deliver(const MqttPublish& publish, uint32_t bytes, Time arrived)
+MqttClient::Deliver(const MqttPublish& publish,
+                    uint32_t bytes,
+                    Time arrived,
+                    const SharedBytes& ack)
 {
+    const std::size_t tasks = ack.IsEmpty() ? 0 : m_link.HoldAck(ack);
+    if (m_acksFirst)
+    {
+        m_link.SendHeldAcks();
+    }
     if (auto* causes = CauseObserver::Get())
     {
         causes->End(GetNode()->GetId(), publish.topic);
@@ -1190,6 +1205,10 @@ MqttClient::Deliver(const MqttPublish& publish, uint32_t bytes, Time arrived)
     if (m_publishCallback)
     {
         m_publishCallback(publish, arrived);
+    }
+    if (!ack.IsEmpty() && !m_acksFirst)
+    {
+        m_link.ReleaseAck(tasks);
     }
 }
 

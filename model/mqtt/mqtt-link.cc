@@ -130,6 +130,51 @@ MqttLink::SendPaid(const SharedBytes& packet)
     }
 }
 
+std::size_t
+MqttLink::HoldAck(const SharedBytes& ack)
+{
+    m_heldAcks.push_back(ack);
+    return m_strand ? m_strand->GetQueueLength() : 0;
+}
+
+void
+MqttLink::ReleaseAck(std::size_t tasksBefore)
+{
+    const bool hasWork = m_strand && m_strand->GetQueueLength() > tasksBefore;
+    hasWork || (m_strand && m_heldAcks.size() > 1) ? QueueAck(true) : SendFirstAck();
+}
+
+void
+MqttLink::QueueAck(bool awaitsWrites)
+{
+    m_strand->Submit(Time(), [this, connection = m_connection, awaitsWrites] {
+        if (connection == m_connection)
+        {
+            awaitsWrites && IsSending() ? QueueAck(false) : SendFirstAck();
+        }
+    });
+}
+
+void
+MqttLink::SendFirstAck()
+{
+    if (!m_heldAcks.empty())
+    {
+        const SharedBytes ack = std::move(m_heldAcks.front());
+        m_heldAcks.pop_front();
+        SendPaid(ack);
+    }
+}
+
+void
+MqttLink::SendHeldAcks()
+{
+    while (!m_heldAcks.empty())
+    {
+        SendFirstAck();
+    }
+}
+
 void
 MqttLink::Receive(Inbound inbound)
 {
@@ -240,6 +285,7 @@ MqttLink::End()
     ++m_connection;
     m_inbox.clear();
     m_outbox.clear();
+    m_heldAcks.clear();
 }
 
 Time

@@ -55,6 +55,16 @@ class MqttLink
     /// when the PUBLISH, PUBREC or PUBREL that they answer was read.
     void SendPaid(const SharedBytes& packet);
 
+    /// Holds the acknowledgment of a message back while the program handles that message.
+    /// @return the argument for ReleaseAck
+    std::size_t HoldAck(const SharedBytes& ack);
+
+    /// Sends a held acknowledgment, at no cost. If the handler has given the strand work, it goes
+    /// after that work and after the packets that the work sends. Call it when the handler returns.
+    void ReleaseAck(std::size_t tasksBefore);
+
+    void SendHeldAcks(); //!< at once, as before a DISCONNECT
+
     void PrefetchForSend() const; //!< into the processor's cache
 
     bool IsSending() const; //!< whether a packet waits for its write cost
@@ -87,6 +97,8 @@ class MqttLink
     void Receive(Inbound inbound);
     void FinishRead();
     void FinishWrite();
+    void QueueAck(bool awaitsWrites); //!< on the strand
+    void SendFirstAck();
     void End();
 
     Ptr<Strand> m_strand;
@@ -100,6 +112,7 @@ class MqttLink
     uint32_t m_connection{0}; //!< its number; tasks for an earlier one do nothing
     std::list<Inbound> m_inbox;
     std::list<Outbound> m_outbox;
+    std::list<SharedBytes> m_heldAcks; //!< in the order of their messages [MQTT-4.6.0-2]
     Time m_lastSent;
     const MessageTraces* m_traces{nullptr};
 };

@@ -150,6 +150,7 @@ def test_a_queue_that_overflows_during_an_outage_has_its_key() -> None:
 def test_a_full_window_has_its_key() -> None:
     """5 messages in a round trip of 100 ms are 50 of the 100 per second."""
     scenario = sender(1, "10ms", 1, **{"network.link.delay": "50ms", "mqtt.sendMaximum": 5})
+    scenario["mqtt.noDelay"] = True  # Nagle's algorithm would add round trips
 
     text = il.run(scenario, advice=True).answer.bottleneck
 
@@ -187,7 +188,7 @@ def queue_at_a_link(duration: str, **more: Any) -> dict[str, Any]:
     publishers = {"count": 1, "arrivals": "poisson", "interval": "50ms", "payload": "1000B"}
     return {
         "network": {"fidelity": "message", "link": {"rate": "200kbps", "delay": "1ms"}},
-        "mqtt": {"qos": 0},
+        "mqtt": {"qos": 0, "noDelay": True},  # so that all wait in the link's queue
         "traffic": {"duration": duration, "publishers": publishers},
         **more,
     }

@@ -60,10 +60,10 @@ def count_events(result: il.Result, name: str) -> int:
 
 @pytest.mark.long
 @pytest.mark.parametrize("text, round_trip", [(DISTANT_SUBSCRIBER, 0.030), (BENCHMARK, 0.148)])
-def test_the_default_broker_delivers_one_window_in_a_round_trip(
+def test_a_broker_with_no_delay_delivers_one_window_in_a_round_trip(
     text: str, round_trip: float
 ) -> None:
-    result = run(text)
+    result = run(text, {"mqtt.noDelay": True})
 
     received = result.telemetry["received_s"].dropna()
     assert len(received) / (received.max() - received.min()) == pytest.approx(

@@ -48,7 +48,6 @@ class FlowBorder::StandIn : public FlowChannel
   private:
     void Receive(const Messages& messages) override
     {
-        m_lastReceived = DirectSimulator::GetSteps(); // tells whether an answer is interactive
         if (border && m_state != State::ENDED)
         {
             border->Post(*this, {Kind::MESSAGES}, messages);

@@ -559,6 +559,7 @@ FlowChannel::TakeAcknowledged(Steps now)
                                 end->acked - end->sent,
                                 m_settings->minRto.GetTimeStep());
             }
+            m_lastAcknowledged = std::max(m_lastAcknowledged, end->last);
             segments += end->segments;
             bytes += end->bytes;
         }
@@ -889,16 +890,18 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
     {
         m_flights[next].acked = std::min(m_flights[next].acked, arrival);
     }
-    if (m_settings->quickAck && m_other)
+    const Steps received = next > m_firstFlight ? m_flights[next - 1].last : m_lastAcknowledged;
+    if (m_settings->quickAck && received > 0 &&
+        sent < received + m_settings->delAckTimeout.GetTimeStep())
     {
-        const Steps received =
-            next > m_firstFlight ? m_flights[next - 1].last : m_other->m_lastReceived;
-        // A stand-in for a peer in another partition may have received more since the answer left.
-        if (received > 0 && received <= sent &&
-            sent < received + m_settings->delAckTimeout.GetTimeStep())
+        m_interactiveUntil = NEVER;
+        // The answer of another partition is known only on arrival, after more may have been sent.
+        std::size_t since = m_flights.size();
+        while (since > next && m_flights[since - 1].sent > sent + m_lead)
         {
-            m_interactiveUntil = NEVER;
+            --since;
         }
+        AwaitAcknowledgements(since);
     }
     if (next > m_firstFlight && m_flights[next - 1].isOdd)
     {

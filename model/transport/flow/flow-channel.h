@@ -267,7 +267,8 @@ class FlowChannel : public MessageChannel
     Steps m_lead{0};                      //!< by which a peer in another partition gets all early
     RoundTripEstimate m_roundTrip;
     Steps m_interactiveUntil{0}; //!< of the peer: see LinuxTcpSocket::SetQuickAck
-    Steps m_lastArrival{0}; //!< of what has been sent, at the peer
+    Steps m_lastArrival{0};      //!< of what has been sent, at the peer
+    Steps m_lastAcknowledged{0}; //!< when the flights that are forgotten had reached the peer
     Alarm m_push;
 
     std::unique_ptr<Gap> m_gap;       //!< null: nothing has been lost

@@ -26,6 +26,7 @@ OPTIONAL = {
     "crypto.operationScope": "crypto.execution",
     "crypto.profile": "crypto.execution",
     "devices.startSpread": "devices.duration",
+    "mqtt.ackFirst": "mqtt.noDelay",
     "mqtt.brokerNoDelay": "mqtt.noDelay",
     "mqtt.timedSaves": "mqtt.persistence",
     "mqtt.webSocketStall": "mqtt.webSocket",
