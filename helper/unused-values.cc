@@ -64,9 +64,8 @@ DescribesSystem(const ScenarioKey& key)
     }
     const auto hasKey = [&key](const char* map) { return IsWithin(key.GetName(), map); };
     return std::ranges::any_of(key.GetFactors(), &KeyFactor::isCost) ||
-           std::ranges::any_of(
-               std::array{"network", "hosts", "crypto", "mqtt.bridge", "authentication.transport"},
-               hasKey);
+           std::ranges::any_of(std::array{"network", "hosts", "crypto", "mqtt.bridge"}, hasKey) ||
+           hasKey("authentication.transport") || hasKey("authentication.udp");
 }
 
 /// @return whether an unknown name is in an entry of links, hosts or cells that has no other node.

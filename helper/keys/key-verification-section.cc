@@ -352,21 +352,22 @@ class KeyVerificationSection : public Section
         {
             RunLength::Add(point, KEYS + "duration", {});
         }
-        // Only timeouts tell how long registrations and rounds can take.
-        const bool isSequential = point.GetText(KEYS + "registration") == "sequential";
+        // Only timeouts tell how long registrations, rounds and the last verification can take.
+        const auto& registration = point.GetText(KEYS + "registration");
+        const double registrationsInTurn = registration == "provisioned"  ? 0
+                                           : registration == "sequential" ? devices
+                                                                          : 1;
         const auto getSeconds = [&point](const char* field) {
             return point.GetTime(KEYS + field).GetSeconds();
         };
-        // After a load, each device may have a full queue of verifications that all time out.
-        const double inTurn = !settings.load ? point.GetNumber(KEYS + "rounds")
-                                             : 1 + std::min(point.GetNumber(KEYS + "queueLimit"),
-                                                            CountExchanges(point, settings));
+        const double rounds = settings.load ? 0 : point.GetNumber(KEYS + "rounds");
         point.GetSettings<RunLength>().AddLoad(
             KEYS + (settings.load ? "duration" : "rounds"),
             getSeconds("startSpread") +
                 (point.Find(KEYS + "startTime") ? getSeconds("startTime") : 0) +
-                (isSequential ? devices : 1) * getSeconds("operationTimeout") +
-                getSeconds("duration") + inTurn * getSeconds("verificationTimeout"));
+                registrationsInTurn * getSeconds("operationTimeout") +
+                getSeconds("duration") + rounds * getSeconds("verificationTimeout"),
+            getSeconds("verificationTimeout"));
     }
 
     void Check(ScenarioPoint& point) const override

@@ -49,7 +49,9 @@ SetLoopbackDefaults(ScenarioPoint& point)
 }
 
 bool
-UsesLoopback(const ScenarioPoint& point, const NodeDescription& nodes, bool isWholeNetwork)
+UsesLoopback(const ScenarioPoint& point,
+             const NodeDescription& nodes,
+             std::span<const NodeDescription> groups)
 {
     const auto& mode = point.GetText("network.loopback");
     if (!nodes.host->shared || mode == "never" || !nodes.link.cell.empty())
@@ -59,8 +61,22 @@ UsesLoopback(const ScenarioPoint& point, const NodeDescription& nodes, bool isWh
     const auto describesLink = [&point](std::size_t entry) {
         return DescribesLink(point.Find("network.links")->items[entry]);
     };
-    return mode == "always" ||
-           (!isWholeNetwork && std::ranges::none_of(nodes.linkEntries, describesLink));
+    const auto hasOwnLink = [&](const NodeDescription& group) {
+        return std::ranges::any_of(group.linkEntries, describesLink);
+    };
+    const auto isElsewhere = [&](const NodeDescription& group) { return group.host != nodes.host; };
+    const auto takesGeneralLink = [&](const NodeDescription& group) {
+        return group.generalLink == GeneralLink::ACCESS && !hasOwnLink(group);
+    };
+    const auto takesItElsewhere = [&](const NodeDescription& group) {
+        return isElsewhere(group) && takesGeneralLink(group);
+    };
+    // A `network.link` that no other machine takes was written for the nodes of this one.
+    const auto* general = point.FindWritten("network.link");
+    const bool isWritten =
+        hasOwnLink(nodes) || (general && DescribesLink(*general) && takesGeneralLink(nodes) &&
+                              std::ranges::none_of(groups, takesItElsewhere));
+    return mode == "always" || (!isWritten && std::ranges::any_of(groups, isElsewhere));
 }
 
 } // namespace iotledger

@@ -9,6 +9,8 @@
 
 #include "ns3/flow-network.h"
 
+#include <span>
+
 namespace ns3
 {
 namespace iotledger
@@ -27,8 +29,10 @@ void SetLoopbackDefaults(ScenarioPoint& point);
 
 /// @return whether some nodes use a loopback interface in addition to their own links, to reach the
 /// other nodes of their machine and site that do.
-/// @param isWholeNetwork their machine has all nodes
-bool UsesLoopback(const ScenarioPoint& point, const NodeDescription& nodes, bool isWholeNetwork);
+/// @param groups all nodes of the network
+bool UsesLoopback(const ScenarioPoint& point,
+                  const NodeDescription& nodes,
+                  std::span<const NodeDescription> groups);
 
 } // namespace iotledger
 } // namespace ns3

@@ -401,10 +401,8 @@ void
 SharedNetwork::AddLoopbacks() const
 {
     const auto& groups = description->GetGroups();
-    const bool isOneMachine =
-        std::ranges::all_of(groups, [&groups](const auto& group) { return group.host == groups[0].host; });
     const auto usesLoopback = [&](const NodeDescription& group) {
-        return UsesLoopback(scenario, group, isOneMachine);
+        return UsesLoopback(scenario, group, groups);
     };
     if (std::ranges::none_of(groups, usesLoopback))
     {

@@ -261,7 +261,7 @@ RequirePasswords(const ScenarioValue& scenario, const KnownPasswords& known)
                 value.location,
                 name,
                 "a real broker needs the password, of which a result stores only a hash",
-                Format("write it here, or add --set '{}=PASSWORD'", name)));
+                Format("add --set '{}=PASSWORD'", name)));
         }
     };
     VisitPasswords(scenario, scenario, "", check);

@@ -152,6 +152,12 @@ def test_a_written_link_replaces_the_loopback(fidelity: str) -> None:
     assert never[0] == pytest.approx(0.050 + 3 * 0.003, abs=0.003)
 
 
+def test_a_general_link_that_only_one_machine_takes_replaces_the_loopback() -> None:
+    machine = {"nodes": ["broker", "publisher*"], "shared": True}
+    result = il.run({**EDGE, "network.fidelity": "message", "hosts.box": machine})
+    assert result.telemetry["latency_s"].min() > 0.020
+
+
 @both_levels
 def test_the_loopback_has_no_loss_radio_or_nat(fidelity: str) -> None:
     link = {"profile": "lte-m", "loss": 0.1, "natTimeout": "100ms", "natAction": "reset"}

@@ -50,6 +50,64 @@ def test_no_delay_leaves_the_four_link_delays(fidelity):
     assert verify(fidelity, "10ms", noDelay=True) == pytest.approx(4 * 0.010, rel=0.02)
 
 
+def time_program(fidelity, keys, **programs):
+    """Return the mean time of the operations of some servers behind links of 10 ms [s]."""
+    groups = {name: {"program": program} for name, program in programs.items()}
+    scenario = {
+        "crypto.profile": "x86-server",
+        "network": {"fidelity": fidelity, "link": {"delay": "10ms"}},
+        "devices": {"duration": "5s", "startSpread": "0s", **groups},
+    }
+    return il.run({**scenario, **keys}).device_operations["latency_s"].mean()
+
+
+async def reconnect(node):
+    await node.sleep(1)
+    await node.disconnect()
+    with node.operation("connect"):
+        await node.connect()
+
+
+@by_both
+@pytest.mark.parametrize("execution", ["modelled", "real"])
+def test_the_second_ticket_of_tls_holds_the_connack_back(fidelity, execution):
+    """mosquitto 2.0.11 took 164 ms, and 100 ms with set_tcp_nodelay."""
+    keys = {"network.transport": "tls", "crypto.execution": execution}
+    stock_time = time_program(fidelity, keys, client=reconnect)
+    tuned_time = time_program(fidelity, {**keys, "mqtt.brokerNoDelay": True}, client=reconnect)
+    assert stock_time - tuned_time == pytest.approx(0.164 - 0.100, rel=0.2)
+
+
+async def ask(node):
+    await node.subscribe("answers")
+    for _ in range(4):
+        await node.sleep(0.7)
+        with node.operation("ask"):
+            node.publish("questions", "?" * 100)
+            await node.receive()
+
+
+async def answer(node):
+    await node.subscribe("questions")
+    while True:
+        await node.receive()
+        node.publish("answers", "!" * 100)
+
+
+@by_both
+def test_an_answer_at_qos_2_takes_as_long_as_with_paho(fidelity):
+    """Paho sends its answer alone, and Nagle's algorithm holds the PUBCOMP: 190 ms in all."""
+    time = time_program(fidelity, {"mqtt.qos": 2}, client=ask, server=answer)
+    assert time == pytest.approx(0.190, rel=0.2)
+
+
+@by_both
+def test_a_client_connects_across_a_round_trip_of_four_seconds(fidelity):
+    scenario = {"network": {"fidelity": fidelity, "link": {"delay": "2s"}}}
+    rows = il.run({**scenario, "traffic.duration": "3s", "traffic.publishers.count": 1}).telemetry
+    assert set(rows["outcome"]) == {"ok"}
+
+
 @pytest.fixture(scope="module", name="compared")
 def fixture_compared():
     return stock.compare(stock.RECORDED.read_text(encoding="utf-8"))

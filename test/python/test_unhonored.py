@@ -228,18 +228,19 @@ def test_a_run_that_ends_during_an_outage_is_judged():
     assert result.answer.passed == {1: True}
 
 
-def test_a_misspelled_cost_of_a_device_program_is_refused_after_the_run():
+@pytest.mark.parametrize("name, hint", [("ec-p256-multi", "did you mean '"), ("point", "compute ")])
+def test_an_uncharged_cost_of_a_device_program_is_refused_after_the_run(name, hint):
     async def signer(node):
         await node.compute({"ec-p256-multiply": 1})
 
     scenario = {
-        "hosts": {"signer": {"operations": {"ec-p256-multi": "2ms"}}},
+        "hosts": {"signer": {"operations": {name: "2ms"}}},
         "devices": {"duration": "2s", "signer": {"program": signer}},
     }
-    with pytest.raises(il.ScenarioError, match="did you mean 'ec-p256-multiply'") as refusal:
+    with pytest.raises(il.ScenarioError, match=f"{hint}ec-p256-multiply") as refusal:
         il.run(scenario)
 
-    assert refusal.value.key == "hosts.signer.operations.ec-p256-multi"
+    assert refusal.value.key == f"hosts.signer.operations.{name}"
 
 
 @pytest.mark.parametrize("bound", ["100 KBps", "1 MBPS", "100 Mb"])
@@ -248,6 +249,22 @@ def test_a_condition_refuses_the_units_that_a_key_refuses(bound):
         il.Scenario.parse(TRAFFIC).set("link.rate", bound)
     with pytest.raises(il.ScenarioError, match=f"got '{bound}'"):
         il.run(il.Scenario.parse(TRAFFIC).set("require", f"stream.rate > {bound}"))
+
+
+@pytest.mark.parametrize("bound", ["1,500s", "2,226 ms"])
+def test_a_condition_refuses_a_comma_with_two_readings_as_a_key_does(bound):
+    with pytest.raises(il.ScenarioError):
+        il.Scenario.parse(TRAFFIC).set("link.delay", bound)
+    with pytest.raises(il.ScenarioError, match=f"got '{bound}'"):
+        il.run(il.Scenario.parse(TRAFFIC).set("require", f"p95 latency < {bound}"))
+
+
+def test_a_fault_long_after_a_load_of_verifications_is_refused():
+    keys = {"devices": 3, "registration": "provisioned", "rate": 1, "duration": "30s"}
+    faults = [{"type": "crash", "node": "broker", "at": "2min"}]
+
+    with pytest.raises(il.ScenarioError, match="its load ends within about 31s"):
+        il.run({"keyVerification": keys, "faults": faults})
 
 
 @pytest.mark.parametrize(

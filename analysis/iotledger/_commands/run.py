@@ -277,7 +277,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except OSError as error:
         raise unwritable(error, out) from None
     try:
-        run_warnings.refuse_misspelled_costs(scenario, out)
+        run_warnings.refuse_uncharged_costs(scenario, out)
     except ValueError as error:
         raise BadInput(error) from None
     warn(run_warnings.of_result(out, plan.warnings, options.pcap))

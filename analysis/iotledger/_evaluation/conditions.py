@@ -360,7 +360,7 @@ def _parse_clause(text: str) -> Clause:
         f"a value such as {EXAMPLES.get(''.join(units[:1]), '3 or 250ms')}",
         right,
         left,
-        explain_notation(right) if bound is None else "",
+        explain_notation(right) if bound is None and units != ["1/s"] else "",
     )
     if bound is None:
         raise wrong_value
@@ -407,8 +407,9 @@ def _abbreviate_rate(rate: re.Match[str]) -> str:
 
 def _parse_bound(text: str, is_life: bool) -> Bound | None:
     """Read a value in any unit that the program prints. @param is_life whether days are its base"""
-    text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text.strip("'\""))
-    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", _abbreviate_rate, text)
+    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", _abbreviate_rate, text.strip("'\""))
+    if is_life or re.fullmatch(r"[\d,.]+ ?(/s)?", text):  # `1,500s` has two readings, as in a key
+        text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text)
     is_byte_rate = text.endswith("B/s")
     quantity = split_quantity(text.removesuffix("/s") if is_byte_rate else text)
     if not quantity or not quantity.unit:

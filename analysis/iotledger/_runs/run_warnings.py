@@ -29,18 +29,15 @@ def of_result(out: Path, issued: Collection[str], captured: Sequence[str]) -> li
     ]
 
 
-def refuse_misspelled_costs(scenario: _core.Scenario, out: Path) -> None:
-    """Refuse a cost of the user's that no run has charged, if a program computes a similar name.
-
-    Only a run shows what a device program computes. Any other uncharged cost stays a warning,
-    because it may belong to a branch that these runs did not take.
+def refuse_uncharged_costs(scenario: _core.Scenario, out: Path) -> None:
+    """Refuse a cost of the user's that no run has charged: only a run shows what a program computes.
 
     Raises:
-        ScenarioError: A cost is misspelled, so that the results have the profile's time instead.
+        ScenarioError: There is such a cost.
     """
     errors = []
     for found in manifest.load(out).get("diagnostics", ()):
-        if found["code"] != "unused-cost" or not found["hint"].startswith("did you mean"):
+        if found["code"] != "unused-cost":
             continue
         owner, _, name = found["key"].partition(".operations.")
         if place := scenario.locate_own(f"{owner}.operations", name):

@@ -94,7 +94,7 @@ def run(scenario: ScenarioLike, run: int = 1,
             simulation.on(source, callback)
         result = simulation.finish()
     if not scenario.core.axes:  # or another point may charge the cost
-        run_warnings.refuse_misspelled_costs(scenario.core, result.folder)
+        run_warnings.refuse_uncharged_costs(scenario.core, result.folder)
     step = CapacityStep(scenario, lambda: {1: scenario.at_point({})})
     step.measure([Run(1, run, result.folder)])
     warn_caller(step.describe_errors())

@@ -150,7 +150,7 @@ def sweep(
         complaints += step.describe_errors()
         if not step.errors and not settler.is_incomplete:
             cache.store(complaints)
-    run_warnings.refuse_misspelled_costs(scenario.core, folder)
+    run_warnings.refuse_uncharged_costs(scenario.core, folder)
     warn_caller(run_warnings.of_result(folder, plan.warnings, traces.pcap))
     warn_caller(complaints)
     result = Result(folder)

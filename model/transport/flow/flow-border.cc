@@ -11,6 +11,7 @@
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace ns3
@@ -50,8 +51,19 @@ class FlowBorder::StandIn : public FlowChannel
     {
         if (border && m_state != State::ENDED)
         {
-            border->Post(*this, {Kind::MESSAGES}, messages);
+            border->Post(*this, {.kind = Kind::MESSAGES, .sent = FindSent()}, messages);
         }
+    }
+
+    /// @return when the end that is here sent what arrives now.
+    Steps FindSent() const
+    {
+        const Steps now = DirectSimulator::GetSteps();
+        const auto flights = m_other ? std::span(m_other->m_flights) : std::span<Flight>();
+        const auto arrived = std::ranges::find_last_if(flights, [now](const Flight& flight) {
+            return flight.first <= now;
+        });
+        return arrived.empty() ? now : arrived.front().sent;
     }
 };
 
@@ -181,7 +193,7 @@ FlowBorder::Read(uint32_t from,
     }
     else if (event.kind == Kind::MESSAGES)
     {
-        Bring(from, standIn, messages);
+        Bring(from, standIn, event.sent, messages);
     }
     else
     {
@@ -214,9 +226,12 @@ FlowBorder::Connect(StandIn& standIn)
     client->HandleConnected();
 }
 
-/// @param from the partition that has sent the messages
+/// @param from the partition that has sent the messages @param sent when [steps of Time]
 void
-FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payloads& messages)
+FlowBorder::Bring(uint32_t from,
+                  StandIn& standIn,
+                  int64_t sent,
+                  const PartitionExchange::Payloads& messages)
 {
     const Ptr<FlowChannel> end(standIn.m_other);
     if (!end)
@@ -228,7 +243,7 @@ FlowBorder::Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payl
         return;
     }
     const Time now = GetNow();
-    end->TakeAnswer(now.GetTimeStep() - end->m_latency / 2 - end->m_lead, now.GetTimeStep());
+    end->TakeAnswer(sent - end->m_lead, now.GetTimeStep());
 
     uint64_t bytes = 0;
     for (const auto& message : messages)

@@ -64,6 +64,7 @@ class FlowBorder
         uint32_t from{0};                     //!< node
         uint32_t to{0};
         uint64_t connection{0};
+        int64_t sent{0};                //!< [steps of Time] of MESSAGES
         FlowNetwork::Traffic traffic{}; //!< of the node `to`, as the sender has counted it
     };
 
@@ -81,7 +82,10 @@ class FlowBorder
     void Read(uint32_t from, const RemoteEvent& event, const PartitionExchange::Payloads& messages);
     void Answer(const RemoteEvent& event);
     void Connect(StandIn& standIn);
-    void Bring(uint32_t from, StandIn& standIn, const PartitionExchange::Payloads& messages);
+    void Bring(uint32_t from,
+               StandIn& standIn,
+               int64_t sent,
+               const PartitionExchange::Payloads& messages);
     void End(StandIn& standIn, MessageChannel::CloseReason reason);
 
     Ptr<FlowTransport> m_transport;

@@ -157,6 +157,11 @@ FlowChannel::Send(const SharedBytes& message)
     {
         return;
     }
+    if (!m_noDelay && m_waitingBytes > 0 && m_state == State::CONNECTED && !m_hasBacklog &&
+        (m_flights.empty() || m_flights.back().acked <= DirectSimulator::GetSteps()))
+    {
+        Push(); // an earlier write of this instant leaves alone, so that Nagle's rule holds this one
+    }
     NoteSent(message);
     Prefetch(m_flights.data());
     Prefetch(m_other);
@@ -765,6 +770,10 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
         other->m_lastReceived = other->GetLastReceived().GetTimeStep();
         other->m_receivingSince = other->m_receivingUntil < now ? first : other->m_receivingSince;
         other->m_receivingUntil = arrival;
+        if (m_lead > 0 && m_settings->quickAck)
+        {
+            PlanArrival(first, {}); // tells another partition what the first segment acknowledges
+        }
     }
     if (messages.size() > 1 && bytes > PIECE)
     {

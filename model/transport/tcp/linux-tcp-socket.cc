@@ -286,6 +286,12 @@ LinuxTcpSocket::ReportRetransmission(SequenceNumber32 begin) const
 int
 LinuxTcpSocket::Send(Ptr<Packet> packet, uint32_t flags)
 {
+    if (m_connected && m_hasNagle && !m_sendPendingDataEvent.IsExpired() &&
+        UnAckDataCount() == 0 && m_tcb->m_nextTxSequence == m_txBuffer->HeadSequence())
+    {
+        // ns-3 would join the writes of one instant. Linux sends the first, and holds the others.
+        SendPendingData(true);
+    }
     if (m_connected && UnAckDataCount() == 0)
     {
         RestartWindow();
@@ -469,13 +475,18 @@ LinuxTcpSocket::DoForwardUp(Ptr<Packet> packet,
     {
         m_history.clear(); // which SYN is answered is not known (RFC 6298, section 3)
     }
-    if (m_state == SYN_SENT)
+    if (m_state == SYN_SENT || m_state == SYN_RCVD)
     {
         TcpHeader header;
         packet->PeekHeader(header);
-        if ((header.GetFlags() & TcpHeader::SYN) != 0)
+        const bool isSyn = (header.GetFlags() & TcpHeader::SYN) != 0;
+        if (isSyn && m_state == SYN_SENT)
         {
             TakeMss(header);
+        }
+        else if (isSyn && m_synCount < m_synRetries)
+        {
+            ++m_synCount; // the answer to a repeated SYN is no retry (Linux, tcp_check_req)
         }
     }
     TcpSocketBase::DoForwardUp(packet, fromAddress, toAddress);

@@ -275,7 +275,20 @@ TlsMessageChannel::Run(uint64_t paidBytes)
 void
 TlsMessageChannel::Apply(const TlsProgress& progress)
 {
-    SendRecords(progress.records);
+    // OpenSSL writes each session ticket of TLS 1.3 by itself (ossl_statem_server_post_work). The
+    // second waits for Complete, where the owner sets TCP_NODELAY; its data waits for the strand.
+    const bool hasSecondTicket = progress.isCompleted && progress.records.size() == 2 &&
+                                 m_summary.isServer && m_strand &&
+                                 m_summary.version == TlsVersion::TLS_1_3;
+    if (hasSecondTicket)
+    {
+        SendRecords({progress.records.front()});
+        m_summary.sent += progress.records.back().GetSize();
+    }
+    else
+    {
+        SendRecords(progress.records);
+    }
     if (progress.alertSent)
     {
         m_observer.alertSent(*progress.alertSent);
@@ -287,6 +300,10 @@ TlsMessageChannel::Apply(const TlsProgress& progress)
     if (progress.isCompleted)
     {
         Complete(progress.isResumed);
+    }
+    if (hasSecondTicket && !m_hasEnded)
+    {
+        SendRecords({progress.records.back()});
     }
     for (const auto& data : progress.data)
     {
