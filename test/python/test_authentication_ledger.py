@@ -272,6 +272,7 @@ def test_a_scheme_takes_as_long_as_the_same_protocol_as_a_device_program(operati
     common = {
         "fabric": {**SMALL, "chaincode": "key-value"},
         "mqtt.qos": 0,
+        "crypto.profile": "x86-server",  # or the gateway's program would run on a board
         "network.links": [{"nodes": "gateway1", "delay": "1ms"}],
     }
     plant = scenario(exchange(ledger=operation), 1, common, transport="mqtt", interval="2s")

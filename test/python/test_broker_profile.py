@@ -174,7 +174,7 @@ def test_a_verification_takes_as_long_as_over_a_real_delay(devices, settings, re
 @pytest.mark.long
 def test_at_qos_1_the_brokers_queue_drops_the_answers_of_over_1020_devices():
     """A real mosquitto 2.0.11 delivered all of 1,000 answers, and 1,020 to 1,028 of 1,100."""
-    recorded = {"mqtt.qos": 1, "mqtt.mosquitto": "2.0.11"}
+    recorded = {"mqtt.qos": 1, "mqtt.mosquitto": "2.0.11", "mqtt.ackFirst": True}
 
     assert verify(1000, recorded)["outcome"] == "ok"
     assert 1020 <= verify(1100, recorded)["replies"] <= 1028

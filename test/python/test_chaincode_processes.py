@@ -803,7 +803,8 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
 
     moved = shutil.move(out, tmp_path / "moved")
     shutil.rmtree(folder)
-    printed, said, _ = call("run", "moved/scenario.yaml", "--out", "again", "--all", cwd=tmp_path)
+    options = ("--out", "again", "--all", "--allow-code")
+    printed, said, _ = call("run", "moved/scenario.yaml", *options, cwd=tmp_path)
     assert "Chaincode: CPU time per call" in printed, said
     assert "Chaincode: CPU time per call" in (tmp_path / "again" / "report.html").read_text()
     for table in ("transactions.csv", "summary.csv"):

@@ -160,7 +160,8 @@ BEYOND = (
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
 
 
-THOUSANDS = re.compile(r"^[1-9]\d{0,2}(,\d{3})+(?![\d,])")  # as answers print large numbers
+# As answers print large numbers. `1,500s` and `2,226 ms` are not of that form, and have two readings.
+THOUSANDS = re.compile(r"^[1-9]\d{0,2}(,\d{3})+(?=$|[./]| (?![mµun]s))")
 EXAMPLES = {"s": "250ms", "1": "1%", "1/s": "100", "B": "500MB", "d": "5 years or 90 days"}
 
 
@@ -407,9 +408,8 @@ def _abbreviate_rate(rate: re.Match[str]) -> str:
 
 def _parse_bound(text: str, is_life: bool) -> Bound | None:
     """Read a value in any unit that the program prints. @param is_life whether days are its base"""
-    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", _abbreviate_rate, text.strip("'\""))
-    if is_life or re.fullmatch(r"[\d,.]+ ?(/s)?", text):  # `1,500s` has two readings, as in a key
-        text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text)
+    text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text.strip("'\""))
+    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", _abbreviate_rate, text)
     is_byte_rate = text.endswith("B/s")
     quantity = split_quantity(text.removesuffix("/s") if is_byte_rate else text)
     if not quantity or not quantity.unit:

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+import math
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Mapping, Sequence
 
@@ -31,6 +32,8 @@ class Measurement:
     """Whether it is not overloaded, but has a resource that is at least 90 % utilized."""
     is_doubtful: bool = False
     """Whether a longer run may give the other verdict."""
+    excess: float = field(default=math.nan, compare=False)
+    """Under overload, how much more is offered than served, as a share. It is not stored."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return its fields in JSON."""

@@ -136,6 +136,7 @@ def measure(goal: Goal, tables: Tables, judgment: Judgment) -> Measurement:
         judgment.overload.growth if judgment.overload else 0.0,
         judgment.is_saturated,
         bool(judgment.doubt),
+        judgment.overload.excess if judgment.overload else math.nan,
     )
 
 
@@ -156,6 +157,14 @@ def is_help(goal: Goal, before: Measurement, after: Measurement) -> bool:
     if grows_as_fast and after.loss >= before.loss - MORE_LOSS:
         return False  # the figure leaves out the queue that grows, or has only moved by a constant
     return is_gain(goal, before, after)
+
+
+def only_absorbs(before: Measurement, after: Measurement) -> bool:
+    """Return whether a raised limit holds more work, but then sheds nearly as much as before.
+
+    If the limit were the bottleneck, STEP times the limit would serve STEP times as much.
+    """
+    return (1 + before.excess) / (1 + after.excess) < (1 + STEP) / 2
 
 
 def is_gain(goal: Goal, before: Measurement, after: Measurement) -> bool:

@@ -159,7 +159,8 @@ class _Comparison:
             relief.how,
             _list_settings(relief),
             measured,
-            experiments.is_help(self.goal, self.unchanged, measured),
+            experiments.is_help(self.goal, self.unchanged, measured)
+            and not (candidate.is_limit and experiments.only_absorbs(self.unchanged, measured)),
             candidate.queue,
             candidate.node,
             error,

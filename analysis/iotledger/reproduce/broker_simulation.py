@@ -51,6 +51,7 @@ def simulate(
         "mqtt": {"profile": profile, "qos": workload.qos, "maxQueuedMessages": 0},
         "hosts": {"broker": {"cores": 1, "speed": speed}},
     }
+    scenario["mqtt"]["ackFirst"] = True  # as the clients of utils/mqtt-load do
     if not is_stock:
         scenario["mqtt"]["noDelay"] = True
     key = _core.schema_row("mqtt.mosquitto")
