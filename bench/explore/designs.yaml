@@ -93,7 +93,7 @@ half_block:
   correction: devices.sorter.parameters.fixed
   source: https://github.com/eventeum/eventeum/pull/18
   faults:   # between two events of one block, which leaves 10 ms
-    - { type: crash, node: sorter1, at: 5.475s, duration: 1s }
+    - { type: crash, node: sorter1, at: 5.48s, duration: 1s }
 scan_ahead:
   label: dropped
   correction: devices.connector.parameters.fixed

@@ -79,8 +79,8 @@ def test_the_answer_begins_with_a_key_that_every_group_overrides(tmp_path):
 @pytest.mark.parametrize(
     "scenario, key, values",
     [
-        (FABRIC, "network.trunk.delay", ["1ms", "200ms"]),
-        ({**AUTHENTICATION, "mqtt": {"packetCost": "1ms"}}, QOS, [0, 2]),
+        (FABRIC, "workload.patience", ["1min", "2min"]),
+        (AUTHENTICATION, "authentication.timeout", ["1min", "2min"]),
         (VERIFICATION, "keyVerification.verificationTimeout", ["1min", "2min"]),
         (PLATFORM, "network.link.queue", [1000, 2000]),
     ],

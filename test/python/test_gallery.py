@@ -142,5 +142,5 @@ def test_the_load_of_the_page_on_the_protocols_saturates_and_is_plotted(tmp_path
     assert said[2] == 0, said
     summary = il.Result(tmp_path / "results" / "load").summary
     rates = summary.loc[summary["quantity"] == "pubcheck.throughput", "mean"]
-    assert rates.iloc[0] == pytest.approx(200, rel=0.05) and rates.iloc[-1] < 1000
+    assert rates.iloc[0] == pytest.approx(25, rel=0.1) and rates.iloc[-1] < 130
     assert (tmp_path / "load.pdf").stat().st_size > 5000

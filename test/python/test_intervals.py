@@ -17,6 +17,7 @@ from iotledger._compare.ratios import Mean
 INTERVAL = 0.1  # [s] between Poisson arrivals, on average
 QUEUE = {
     "network": {"fidelity": "message", "link": {"rate": "100kbps", "delay": "10ms"}},
+    "mqtt": {"noDelay": True},  # so that all messages wait in the link's queue
     "traffic": {
         "duration": "2min",
         "publishers": {"count": 1, "payload": "1000B", "arrivals": "poisson", "interval": "100ms"},

@@ -107,7 +107,7 @@ def test_with_keep_another_scenario_gets_the_defaults_of_today(former, quick):
 
 @pytest.mark.long
 def test_without_keep_the_changed_default_is_named(former, quick):
-    with announcing(former / "half-done", "defaults have changed since (mqtt.mosquitto"):
+    with announcing(former / "half-done", "mqtt.mosquitto: 2.0.11 there"):
         sweep_former(former, {DELAY: ["1ms", "20ms", "50ms"]}, replace=True)
 
 

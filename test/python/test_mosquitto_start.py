@@ -73,7 +73,7 @@ def start(config, *arguments):
 
 def load(keys=""):
     traffic = "traffic: { duration: 1s, patience: 2s, publishers: { interval: 500ms } }"
-    mqtt = f"mqtt: {{ config: mosquitto.conf, mosquitto: 2.0.11, {keys} }}"
+    mqtt = f"mqtt: {{ config: mosquitto.conf, mosquitto: 2.0.11, notSimulated: [], {keys} }}"
     Path("a.yaml").write_text(f"{mqtt}\n{traffic}")
     return il.Scenario.load("a.yaml")
 

@@ -36,8 +36,9 @@ def refuse_uncharged_costs(scenario: _core.Scenario, out: Path) -> None:
         ScenarioError: There is such a cost.
     """
     errors = []
+    judged = {warning.key.removeprefix("sweep.") for warning in scenario.diagnostics}
     for found in manifest.load(out).get("diagnostics", ()):
-        if found["code"] != "unused-cost":
+        if found["code"] != "unused-cost" or found["key"].removeprefix("sweep.") in judged:
             continue
         owner, _, name = found["key"].partition(".operations.")
         if place := scenario.locate_own(f"{owner}.operations", name):
