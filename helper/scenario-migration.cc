@@ -483,7 +483,6 @@ KeepDefaultsOfFormat1(Migration& migration)
     migration.KeepDefault("devices.startSpread", "1s");
     migration.KeepDefault("hosts.*.ledgerSpeed", "1");
     migration.KeepDefault("hosts.*.microcontroller", "false");
-    migration.KeepDefault("mqtt.acceptCost", "23us");
 }
 
 /// A host's profile neither slowed the ledger's programs nor kept a server from running there.

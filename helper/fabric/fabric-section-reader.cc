@@ -166,7 +166,9 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSettings& settings)
     constexpr double COMMIT_TIME = 3;   // [s]
     constexpr double SLOWEST_RATE = 50; // [1/s]
     const double lastBlock = GetSecondsOf(point, "fabric.BatchTimeout") + COMMIT_TIME;
-    double overrun = 0;
+    // The last readings of other sections may wait for a gateway's batch, and then for a block.
+    double overrun = GetSecondsOf(point, "platform.gateways.batchTimeout") +
+                     (workload.rounds.empty() ? lastBlock : 0);
     double seconds = 0;
     bool isKnown = true;
     for (const auto& round : workload.rounds)

@@ -316,7 +316,7 @@ DescribeMqtt()
             .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}).AsTimer(),
         Attribute("mqtt.noDelay", "MqttClient", "NoDelay") // and the broker's
             .RelievedByChange("false", "true").AsLimit(),
-        Attribute("mqtt.ackFirst", "MqttClient", "AckFirst").Optional(),
+        Attribute("mqtt.ackFirst", "MqttClient", "AckFirst").Optional().AsLimit(),
         Own("mqtt.brokerNoDelay", Form::FLAG, "false",
             "Whether the configured brokers set TCP_NODELAY on the sockets that they accept, even "
             "if mqtt.noDelay is false (mosquitto's set_tcp_nodelay). The sockets of clients and "

@@ -42,6 +42,7 @@ def test_the_note_on_a_slow_start_covers_both_sizes():
     scenario = {
         "answer": ["mean pubcheck latency"],
         "network": {"fidelity": "message", "link": {"delay": "10ms"}},
+        "mqtt": {"noDelay": True},
         "hosts": {"device": {"profile": "raspberry-pi-4", "cores": 4}, "broker": {"cores": 4}},
         "keyVerification": {
             "registration": "provisioned",

@@ -163,6 +163,7 @@ def test_a_full_window_has_its_key() -> None:
 def test_a_duty_cycle_is_relieved_at_the_overloaded_point() -> None:
     """A duty cycle of 1 % of 1 Mbps carries 7 messages of 175 B per second."""
     scenario = sender(1, "100ms", **{"network.link.rate": "1Mbps", "mqtt.keepAlive": "0s"})
+    scenario["mqtt.noDelay"] = True  # or messages would share headers
     scenario["network.links"] = [{"nodes": "publisher1", "duty": 0.01}]
     scenario["sweep"] = {"traffic.publishers.interval": ["1s", "100ms"], "repetitions": 2}
 
@@ -263,7 +264,9 @@ def test_the_key_is_that_of_the_entry_that_sets_the_rate() -> None:
 def test_the_wait_for_the_end_of_a_fault_is_no_bottleneck(fault: str) -> None:
     faults = [{"type": fault, "node": "broker", "at": "3s", "until": "7s"}]
 
-    answer = il.run(sender(2, "50ms", 1, faults=faults), advice=True).answer
+    scenario = sender(2, "50ms", 1, faults=faults, mqtt={"noDelay": True})
+
+    answer = il.run(scenario, advice=True).answer
 
     # The messages wait in the window, but a wider one does not shorten the fault.
     assert answer.advice.key in (None, "network.link.delay")

@@ -46,7 +46,8 @@ def verifying_in(seconds, folder, cores=1):
     profile["operations"]["ecdsa-p256-verify"]["cost"] = f"{seconds * SPEED}s"
     path = folder / "slow-signatures.yaml"
     path.write_text(yaml.safe_dump(profile), encoding="utf-8")
-    return {"peer": {"profile": str(path), "speed": SPEED, "cores": cores}}
+    # Without ledgerSpeed, a host with such slow signatures would count as a board.
+    return {"peer": {"profile": str(path), "speed": SPEED, "ledgerSpeed": 1, "cores": cores}}
 
 
 def growing(peers, mode, seconds, hosts):

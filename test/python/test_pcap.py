@@ -207,8 +207,7 @@ def recorded(tmp_path_factory):
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
     scenarios = small_points(path)
-    broker = "broker1" if path.stem == "factory-uplink" else "broker"  # its cloud broker has no devices
-    results = [il.run(scenario, out=tmp_path / str(number), pcap=broker) for number, scenario in enumerate(scenarios)]
+    results = [il.run(scenario, out=tmp_path / str(number), pcap="broker") for number, scenario in enumerate(scenarios)]
 
     judged = judge_each([result.pcap[0] for result in results], tmp_path)
     for scenario, result, (found, seen) in zip(scenarios, results, judged, strict=True):

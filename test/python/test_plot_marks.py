@@ -207,7 +207,8 @@ def test_no_plot_of_key_verification_reaches_the_latency_under_overload(tmp_path
     """One verification at a time takes four delays, so 10 per second are too many with 40 ms."""
     keys = {"devices": 3, "registration": "provisioned", "pairs": [[1, 2]], "rate": 10}
     keys.update(payload="1KB", duration="5s")
-    scenario = {"network.fidelity": "message", "keyVerification": keys}
+    scenario = {"network.fidelity": "message", "mqtt.noDelay": True, "keyVerification": keys}
+    scenario["crypto.profile"] = "x86-server"
 
     result = il.sweep(scenario, {"network.link.delay": ["5ms", "10ms", "40ms"]}, out=tmp_path)
 

@@ -240,6 +240,7 @@ def test_the_answer_and_the_methods_have_the_written_lengths(scenario, words):
 @pytest.mark.long
 def test_the_note_names_the_least_precise_figure_and_all_its_points():
     asked = {"answer": ["mean latency", "throughput"], "traffic.publishers.interval": "100ms"}
+    asked["mqtt.noDelay"] = True  # so that the latency hardly varies
     sweep = {"traffic.duration": ["2s", "1min"]}
 
     answer = il.sweep({**QUEUE, **asked, "budget": "1ms"}, sweep, precision="1%").answer

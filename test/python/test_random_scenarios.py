@@ -97,7 +97,7 @@ def test_a_table_that_does_not_hold_together_is_seen(text, table, line, column, 
 def test_a_commit_event_may_overtake_the_acknowledgement_and_the_stages_still_add_up():
     text = """
     fabric: {orderers: 1, gossip: {aliveExpirationTimeout: 250s}}
-    network: {fidelity: message, link: {loss: 0.3}}
+    network: {fidelity: message, autoPackets: false, link: {loss: 0.3}}
     workload:
       sdk: fabric-network
       rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: {type: poisson, opts: {tps: 5}}}]

@@ -69,9 +69,10 @@ ListenBacklog::GetTypeId()
                           MakeUintegerAccessor(&ListenBacklog::m_size),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("AcceptCost",
-                          "Additional CPU time to accept a connection from the listen backlog. "
-                          "The broker's cost per connection includes mosquitto's accept(2).",
-                          TimeValue(Time(0)),
+                          "CPU time to accept a connection from the listen backlog. The default "
+                          "was measured for mosquitto 2.0.11 on an AMD EPYC, with "
+                          "tools/record_storm.py.",
+                          TimeValue(MicroSeconds(23)),
                           MakeTimeAccessor(&ListenBacklog::m_acceptCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("MinRto",

@@ -57,6 +57,8 @@ workload:
 QUERY = {"function": "Query", "arguments": ['{"selector": {"Color": "red"}}'], "readOnly": True}
 # A radio by itself changes the order of simultaneous events, and so the times of a ledger.
 IDLE_RADIO = {"duty": 1}
+# On a board, the recipient of data is always the last device to finish.
+SERVERS = {"hosts.device.profile": "x86-server"}
 RADIO = {"sleepAfter": "100ms", "wakeTime": "20ms", "natTimeout": "90s"}
 PLATFORM = """
 network: { fidelity: message }
@@ -175,7 +177,7 @@ SCENARIOS = {
             "mqtt.qos": 1,
         },
     ),
-    "key verification": ("keyVerification: { devices: 4, rounds: 2, payload: 20KB }", {}),
+    "key verification": ("keyVerification: { devices: 4, rounds: 2, payload: 20KB }", SERVERS),
     "topics under load": (
         "network: { fidelity: message }",
         {
@@ -192,6 +194,7 @@ SCENARIOS = {
     "attacks": (
         "network: { fidelity: message }\nkeyVerification: { devices: 4, rounds: 6 }",
         {
+            **SERVERS,
             "keyVerification.scheduling": {
                 "delayProbability": 0.5,
                 "handlingDelay": "1ms",
@@ -253,6 +256,7 @@ SCENARIOS = {
     "devices and readings on a ledger": (
         TELEMETRY + "network: { fidelity: message }",
         {
+            "network.link": IDLE_RADIO,
             "fabric": {"organizations": 2, "orderers": 1, "BatchTimeout": "100ms"},
             "workload": {"patience": "20s"},
             "traffic.subscribers[0].anchorEvery": 4,
