@@ -412,7 +412,13 @@ def test_a_stored_failure_replays_and_explore_goes_on_in_its_folder(stored, monk
     assert cli.main(["explore", "billing.yaml", "--set", "mqtt.mosquitto=2.0.11", "--out", "explore"]) == 1
 
     today = json.loads(summary.read_text())
-    assert then.get("format", 1) == today["format"] == 1 and fields_in(then) <= fields_in(today)
+    assert then.get("format", 1) == today["format"] == 1
+    assert fields_in(then) - fields_in(today) <= {".failures.faults.delay"}  # which only a `degrade` has
+
+
+# The fields of a trace depend on what happened to its message, so the run gets the settings of that time.
+FORMER = ["--set=mixSeed=false", "--set=mqtt.noDelay=true", "--set=mqtt.ackFirst=true", "--set=mqtt.listenBacklog=0",
+          "--set=mqtt.reconnectJitter=0s", "--set=network.tcp.quickAck=false", "--set=crypto.profile=x86-server"]
 
 
 @pytest.mark.long
@@ -421,7 +427,7 @@ def test_a_trace_is_written_again_with_the_same_fields_and_a_format(stored):
     (path,) = (stored / "result" / "traces").glob("*.json")
     then = json.loads(path.read_text())
     # A trace repeats a run, and the costs of the broker have changed.
-    assert cli.main(["run", str(stored / "sweep.yaml"), "--messages", "--out", str(stored / "result")]) == 0
+    assert cli.main(["run", str(stored / "sweep.yaml"), "--messages", *FORMER, "--replace", "--out", str(stored / "result")]) == 0
 
     assert cli.main(["trace", str(stored / "result"), "--id", path.stem.replace("-", ":")]) == 0
 
