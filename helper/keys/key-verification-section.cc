@@ -365,8 +365,8 @@ class KeyVerificationSection : public Section
             KEYS + (settings.load ? "duration" : "rounds"),
             getSeconds("startSpread") +
                 (point.Find(KEYS + "startTime") ? getSeconds("startTime") : 0) +
-                registrationsInTurn * getSeconds("operationTimeout") +
-                getSeconds("duration") + rounds * getSeconds("verificationTimeout"),
+                registrationsInTurn * getSeconds("operationTimeout") + getSeconds("duration") +
+                rounds * getSeconds("verificationTimeout"),
             getSeconds("verificationTimeout"));
     }
 

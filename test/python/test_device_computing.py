@@ -137,7 +137,10 @@ def test_an_operation_costs_what_the_profile_of_its_host_says(profile):
     ],
 )
 def test_given_costs_and_times_add_up_on_a_slow_host(work, seconds):
-    result = time_work(work, speed=0.5, operations={"puf": "0.12ms", "sha-256": "1ms"})
+    costs = {"puf": "0.12ms", "sha-256": "1ms"}
+    charged = {name: cost for name, cost in costs.items() if name in str(work)}
+
+    result = time_work(work, speed=0.5, operations=charged)
 
     assert result.devices["work_s"].item() == pytest.approx(2 * seconds)
     assert set(result.computations["origin"]) == {"given"}

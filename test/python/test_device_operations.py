@@ -331,7 +331,9 @@ def test_a_program_on_the_brokers_machine_crosses_only_a_written_link(links, del
     hosts = {"hub": {"nodes": ["broker", "server1"], "shared": True}}
     devices = {"duration": "2s", "server": {"program": echo}}
 
-    result = il.run({"network.links": links, "hosts": hosts, "devices": devices})
+    keys = {"network.links": links, "mqtt.noDelay": True}  # or the PUBACK waits behind the echo
+
+    result = il.run({**keys, "hosts": hosts, "devices": devices})
 
     assert result.publishes["latency_s"].item() == pytest.approx(2 * delay, abs=5e-4)
 

@@ -449,8 +449,13 @@ def test_stream_without_answers_does_not_wait_for_delayed_acknowledgments(load, 
     assert quick < 0.005 < 0.02 < delayed
 
 
+# Measured with mosquitto 2.0.11 and Paho: 0.6 ms if both publish in on_message, and 44 to 90 ms if
+# another thread publishes, after the PUBACK.
+@pytest.mark.parametrize("acks_first, least, most", [(False, 0, 0.001), (True, 0.044, 0.090)])
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
-def test_plain_file_delays_a_reply_as_nagles_algorithm_does_in_mosquitto(tmp_path, fidelity):
+def test_plain_file_delays_a_reply_as_nagles_algorithm_does_in_mosquitto(
+    tmp_path, fidelity, acks_first, least, most
+):
     round_trips = []
 
     async def lamp(node):
@@ -470,8 +475,8 @@ def test_plain_file_delays_a_reply_as_nagles_algorithm_does_in_mosquitto(tmp_pat
     (tmp_path / "m.conf").write_text("listener 1883\nallow_anonymous true\n")
     scenario = {
         "network": {"fidelity": fidelity, "link": {"delay": "25us"}},
-        "mqtt": {"config": str(tmp_path / "m.conf"), "qos": 1},
+        "mqtt": {"config": str(tmp_path / "m.conf"), "qos": 1, "ackFirst": acks_first},
         "devices": {"duration": "5s"},
     }
     il.run(scenario, devices={"lamp": lamp, "panel": panel})
-    assert 0.044 <= sorted(round_trips)[4] <= 0.090  # measured with mosquitto 2.0.11 and Paho
+    assert least <= sorted(round_trips)[4] <= most

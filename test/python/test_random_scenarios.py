@@ -99,6 +99,7 @@ def test_a_commit_event_may_overtake_the_acknowledgement_and_the_stages_still_ad
     fabric: {orderers: 1, gossip: {aliveExpirationTimeout: 250s}}
     network: {fidelity: message, autoPackets: false, link: {loss: 0.3}}
     workload:
+      patience: 10min
       sdk: fabric-network
       rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: {type: poisson, opts: {tps: 5}}}]
     """

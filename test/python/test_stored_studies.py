@@ -97,7 +97,8 @@ def in_own_folder(tmp_path, monkeypatch):
 
 
 def points_of(scenario):
-    return [point.yaml for point in expand(scenario.core)]
+    """Return their texts, without the optional key that each migrated scenario gets."""
+    return [point.yaml.replace("  ackFirst: true\n", "") for point in expand(scenario.core)]
 
 
 def assert_is_stored_as_it_is(scenario):

@@ -85,21 +85,20 @@ def test_nine_in_ten_messages_take_as_long_as_on_linux():
         assert agrees[rows["held_out"]].mean() >= 0.9
 
 
-MISSED = pytest.mark.xfail(strict=True, reason="2 of 100 differ by up to 25 % (doc/network.rst)")
+@pytest.fixture(scope="module", name="differences")
+def fixture_differences():
+    return generated.compare(generated.draw(generated.SEED), 2)["percent"].abs()
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("has_nagle", [False, pytest.param(True, marks=MISSED)])
-def test_the_levels_agree_on_generated_scenarios(has_nagle):
-    drawn = generated.draw(generated.SEED)
-    for family, scenario in drawn:
-        if family != "Fabric":
-            scenario["mqtt.noDelay"] = not has_nagle
+def test_the_levels_agree_on_generated_scenarios(differences):
+    assert (differences <= 5).sum() >= 90
 
-    errors = generated.compare(drawn, 2)["percent"].abs()
 
-    assert (errors <= 5).sum() >= 90
-    assert (errors <= 20).all()
+@pytest.mark.long
+@pytest.mark.xfail(strict=True, reason="2 of 100 differ by up to 25 % (doc/network.rst)")
+def test_the_levels_are_never_far_apart_on_generated_scenarios(differences):
+    assert (differences <= 20).all()
 
 
 def test_the_manuals_large_transfer_takes_as_long_as_between_two_real_machines():

@@ -30,7 +30,7 @@ def of_result(out: Path, issued: Collection[str], captured: Sequence[str]) -> li
 
 
 def refuse_uncharged_costs(scenario: _core.Scenario, out: Path) -> None:
-    """Refuse a cost of the user's that no run has charged: only a run shows what a program computes.
+    """Refuse a cost of the user's that no run has charged. Only runs show what programs compute.
 
     Raises:
         ScenarioError: There is such a cost.

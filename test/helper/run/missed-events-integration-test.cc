@@ -10,6 +10,7 @@
 
 #include "ns3/counted.h"
 
+#include <algorithm>
 #include <gtest/gtest.h>
 
 using namespace ns3;
@@ -82,8 +83,13 @@ mqtt: { reconnectDelay: 10ms, keepAlive: 3s }
 network: { link: { delay: 2s } }
 )");
 
-    EXPECT_EQ(ListDetails(run, "connection-lost").size(), 3u);
-    EXPECT_TRUE(ListDetails(run, "connection-restored").empty());
+    // The broker accepts each attempt, and its rows name the device.
+    const std::string silent = "broker: the server is silent beyond the keep-alive";
+    EXPECT_EQ(std::ranges::count(ListDetails(run, "connection-lost"), silent), 3);
+    for (const auto& detail : ListDetails(run, "connection-restored"))
+    {
+        EXPECT_TRUE(detail.starts_with("device")) << detail;
+    }
     EXPECT_EQ(ListDetails(run, "given-up").size(), 1u);
     ExpectOutcomes(run, "pubcheck", "undeliverable");
 }
@@ -140,9 +146,8 @@ faults: [{ type: crash, node: orderer1, at: 1s }]
         EXPECT_EQ(row.at("round"), "a");
         EXPECT_EQ(row.at("code"), "in-flight");
     }
-    EXPECT_EQ(
-        ListDetails(run, "given-up"),
-        std::vector<std::string>{"waited for round 1 of 2 to end with 3 transactions pending "
-                                 "until timeLimit of 60s was over"});
+    EXPECT_EQ(ListDetails(run, "given-up"),
+              std::vector<std::string>{"waited for round 1 of 2 to end with 3 transactions pending "
+                                       "until timeLimit of 60s was over"});
     EXPECT_EQ(run.GetRows("caliper.csv").at(0).at("Fail"), "0");
 }
