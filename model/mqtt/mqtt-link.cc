@@ -140,18 +140,29 @@ MqttLink::HoldAck(const SharedBytes& ack)
 void
 MqttLink::ReleaseAck(std::size_t tasksBefore)
 {
-    const bool hasWork = m_strand && m_strand->GetQueueLength() > tasksBefore;
-    hasWork || (m_strand && m_heldAcks.size() > 1) ? QueueAck(true) : SendFirstAck();
+    const bool isBehindOthers = m_heldAcks.size() > 1;
+    if (m_strand && (m_strand->GetQueueLength() > tasksBefore || isBehindOthers))
+    {
+        QueueAck(true);
+        return;
+    }
+    SendFirstAck();
 }
 
 void
 MqttLink::QueueAck(bool awaitsWrites)
 {
     m_strand->Submit(Time(), [this, connection = m_connection, awaitsWrites] {
-        if (connection == m_connection)
+        if (connection != m_connection)
         {
-            awaitsWrites && IsSending() ? QueueAck(false) : SendFirstAck();
+            return;
         }
+        if (awaitsWrites && IsSending())
+        {
+            QueueAck(false);
+            return;
+        }
+        SendFirstAck();
     });
 }
 

@@ -264,9 +264,7 @@ def test_the_key_is_that_of_the_entry_that_sets_the_rate() -> None:
 def test_the_wait_for_the_end_of_a_fault_is_no_bottleneck(fault: str) -> None:
     faults = [{"type": fault, "node": "broker", "at": "3s", "until": "7s"}]
 
-    scenario = sender(2, "50ms", 1, faults=faults, mqtt={"noDelay": True})
-
-    answer = il.run(scenario, advice=True).answer
+    answer = il.run(sender(2, "50ms", 1, faults=faults), advice=True).answer
 
     # The messages wait in the window, but a wider one does not shorten the fault.
     assert answer.advice.key in (None, "network.link.delay")

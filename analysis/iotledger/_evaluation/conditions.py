@@ -160,7 +160,7 @@ BEYOND = (
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
 
 
-# As answers print large numbers. `1,500s` and `2,226 ms` are not such, and have two readings.
+# Large numbers as answers print them. This leaves out `1,500s` and `2,226 ms`, which are ambiguous.
 THOUSANDS = re.compile(r"^[1-9]\d{0,2}(,\d{3})+(?=$|[./]| (?![mµun]s))")
 EXAMPLES = {"s": "250ms", "1": "1%", "1/s": "100", "B": "500MB", "d": "5 years or 90 days"}
 

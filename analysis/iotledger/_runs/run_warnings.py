@@ -36,9 +36,10 @@ def refuse_uncharged_costs(scenario: _core.Scenario, out: Path) -> None:
         ScenarioError: There is such a cost.
     """
     errors = []
-    judged = {warning.key.removeprefix("sweep.") for warning in scenario.diagnostics}
+    # What the scenario warned of before the runs, such as an overridden cost, is not refused.
+    warned_keys = {warning.key.removeprefix("sweep.") for warning in scenario.diagnostics}
     for found in manifest.load(out).get("diagnostics", ()):
-        if found["code"] != "unused-cost" or found["key"].removeprefix("sweep.") in judged:
+        if found["code"] != "unused-cost" or found["key"].removeprefix("sweep.") in warned_keys:
             continue
         owner, _, name = found["key"].partition(".operations.")
         if place := scenario.locate_own(f"{owner}.operations", name):
