@@ -24,21 +24,6 @@ namespace iotledger
 namespace
 {
 
-/// @return the nodes of some roles; none of a role that the scenario does not have.
-NodeSelection
-SelectRoles(const ScenarioPoint& point, const std::vector<std::string>& names)
-{
-    std::vector<std::string> globs;
-    for (const auto& role : point.GetParts().GetRoles())
-    {
-        if (std::find(names.begin(), names.end(), role.name) != names.end())
-        {
-            globs.insert(globs.end(), role.globs.begin(), role.globs.end());
-        }
-    }
-    return NodeSelection(globs);
-}
-
 /// An entry of `hosts:`, with its profile.
 struct ProfiledHost
 {
