@@ -50,6 +50,16 @@ def test_no_delay_leaves_the_four_link_delays(fidelity):
     assert verify(fidelity, "10ms", noDelay=True) == pytest.approx(4 * 0.010, rel=0.02)
 
 
+def test_an_answer_delays_the_acknowledgment_of_a_message_that_it_crosses():
+    keys = {"devices": 3, "payload": "318B", "rounds": 10}
+    scenario = {"seed": 101, "network.link.delay": "1ms", "mqtt.qos": 1, "keyVerification": keys}
+    packet, message = (
+        il.run({**scenario, "network.fidelity": level}).operations["latency_s"].tolist()
+        for level in ("packet", "message")
+    )
+    assert message == pytest.approx(packet, rel=0.02)
+
+
 def time_program(fidelity, keys, **programs):
     """Return the mean time of the operations of some servers behind links of 10 ms [s]."""
     groups = {name: {"program": program} for name, program in programs.items()}
@@ -113,11 +123,8 @@ def fixture_compared():
     return stock.compare(stock.RECORDED.read_text(encoding="utf-8"))
 
 
-NOISY = pytest.mark.xfail(strict=True, reason="7 of 10, recorded on a shared machine")
-
-
 @pytest.mark.long
-@pytest.mark.parametrize("item", ["latency", pytest.param("capacity", marks=NOISY), "scatter"])
+@pytest.mark.parametrize("item", ["latency", "capacity", "scatter"])
 def test_the_defaults_agree_with_the_recorded_mosquitto_at_8_of_10_points(compared, item):
     held = [row.holds for row in compared if row.item == item]
     assert sum(held) >= 0.8 * len(held)

@@ -93,10 +93,11 @@ def fixture_differences():
 @pytest.mark.long
 def test_the_levels_agree_on_generated_scenarios(differences):
     assert (differences <= 5).sum() >= 90
+    assert (differences <= 20).sum() >= 99
 
 
 @pytest.mark.long
-@pytest.mark.xfail(strict=True, reason="2 of 100 differ by up to 25 % (doc/network.rst)")
+@pytest.mark.xfail(strict=True, reason="1 of 100 differs by 25 % (doc/network.rst)")
 def test_the_levels_are_never_far_apart_on_generated_scenarios(differences):
     assert (differences <= 20).all()
 

@@ -904,9 +904,10 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
         sent < received + m_settings->delAckTimeout.GetTimeStep())
     {
         m_interactiveUntil = NEVER;
-        // The answer of another partition is known only on arrival, after more may have been sent.
+        // The peer delays its acknowledgments of what is still on the way. An answer of another
+        // partition is known only on arrival, so it changes none that would be here earlier.
         std::size_t since = m_flights.size();
-        while (since > next && m_flights[since - 1].sent > sent + m_lead)
+        while (since > next && m_flights[since - 1].acked > arrival)
         {
             --since;
         }
