@@ -29,6 +29,7 @@ struct TlsEnds
     bool isClient;
     bool isServer;
     bool isMutual; //!< clients have certificates too
+    bool resumes;  //!< clients may resume sessions
 };
 
 void
@@ -56,7 +57,11 @@ AddTlsOperations(const ScenarioPoint& point, TlsEnds ends, ProgramOperations& op
     }
     if (ends.isClient)
     {
-        named.insert({"x509-verify", "tls-client-full", "tls-client-resumed"});
+        named.insert({"x509-verify", "tls-client-full"});
+    }
+    if (ends.isClient && ends.resumes)
+    {
+        named.insert("tls-client-resumed");
     }
     if (ends.isClient && kem)
     {
@@ -65,8 +70,12 @@ AddTlsOperations(const ScenarioPoint& point, TlsEnds ends, ProgramOperations& op
     }
     if (ends.isServer)
     {
-        named.insert({"tls-server-full", "tls-server-resumed"});
+        named.insert("tls-server-full");
         AddCipherOperations("aes-256-cbc", operations); // of tickets
+    }
+    if (ends.isServer && ends.resumes)
+    {
+        named.insert("tls-server-resumed");
     }
     if (ends.isServer && kem)
     {
@@ -127,11 +136,15 @@ AddKeyOperations(const ScenarioPoint& point, bool isBroker, ProgramOperations& o
         return;
     }
     AddCipherOperations(point.GetText("crypto.aes"), operations);
+    const bool generatesKeys =
+        isBroker || point.GetText("keyVerification.registration") != "provisioned";
     if (const auto* kem = FindParameterSet(ML_KEMS, point.GetText("crypto.keyType")))
     {
-        for (const auto operation : {kem->keygen, kem->encaps, kem->decaps})
+        operations.named.emplace(GetCryptoOperationName(kem->encaps));
+        operations.named.emplace(GetCryptoOperationName(kem->decaps));
+        if (generatesKeys)
         {
-            operations.named.emplace(GetCryptoOperationName(operation));
+            operations.named.emplace(GetCryptoOperationName(kem->keygen));
         }
         return;
     }
@@ -139,8 +152,11 @@ AddKeyOperations(const ScenarioPoint& point, bool isBroker, ProgramOperations& o
          {"crypto.rsaBits", hasTopicKeys ? "crypto.topicRsaBits" : "crypto.rsaBits"})
     {
         const auto size = "(" + point.GetText(key) + ")";
-        operations.named.insert(
-            {"rsa-keygen" + size, "rsa-oaep-encrypt" + size, "rsa-oaep-decrypt" + size});
+        operations.named.insert({"rsa-oaep-encrypt" + size, "rsa-oaep-decrypt" + size});
+        if (generatesKeys)
+        {
+            operations.named.insert("rsa-keygen" + size);
+        }
     }
 }
 
@@ -187,6 +203,7 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     const bool usesLedger =
         isLedgerServer || isStorageClient || !nodes.ledger.organizations.empty();
     const bool hasTls = point.GetText("network.transport") == "tls";
+    const bool resumes = point.GetFlag("network.tls.resumption") || point.Has("serve");
 
     // The costs of Fabric's programs include their sockets.
     if (usesMqtt || (usesLedger && (point.Has("storage.queue") || point.Has("storage.streaming"))))
@@ -197,7 +214,8 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     {
         const TlsEnds ends{!isBroker || nodes.broker || GetLastBroker(point) > 0,
                            isBroker,
-                           isMutual};
+                           isMutual,
+                           resumes};
         AddTlsOperations(point, ends, operations);
         AddTlsSignatures(point, ends, operations);
     }
@@ -219,7 +237,7 @@ ListProgramOperations(const ScenarioPoint& point, const NodeDescription& nodes, 
     if (usesLedger && hasTls)
     {
         const bool isServer = isLedgerServer || role == "provider" || point.Has("storage.objects");
-        AddTlsOperations(point, {true, isServer, isMutual || role != "peer"}, operations);
+        AddTlsOperations(point, {true, isServer, isMutual || role != "peer", resumes}, operations);
     }
     return operations;
 }

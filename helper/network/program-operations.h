@@ -28,7 +28,7 @@ struct ProgramOperations
 
 /**
  * Lists what the programs of some nodes compute: their steps, sockets, TLS, key verification and
- * the ledger. A run may need fewer of these, as when no session is resumed, but never others,
+ * the ledger. A run may need fewer of these, as when no client reconnects, but never others,
  * except in a device program. Internal.
  */
 ProgramOperations ListProgramOperations(const ScenarioPoint& point,

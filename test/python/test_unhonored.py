@@ -37,6 +37,18 @@ LOSS = "network: { fidelity: message }\nrequire: loss < 1%\n"
 REFUSED = [
     (COST + SCHEME, "hosts.sensor.operations.ec-p256-mult", "did you mean 'ec-p256-multiply'?"),
     ("crypto: { operations: { modexp: 1ms } }\n" + FABRIC, "crypto.operations.modexp", "compute"),
+    (
+        "crypto: { operations: { rsa-keygen: 9s } }\n"
+        "keyVerification: { devices: 3, registration: provisioned }\n",
+        "crypto.operations.rsa-keygen",
+        "compute",
+    ),
+    (
+        "crypto: { operations: { tls-client-resumed: 9ms } }\nnetwork: { transport: tls }\n"
+        + TRAFFIC,
+        "crypto.operations.tls-client-resumed",
+        "charged",
+    ),
     (TRUNK + FABRIC, "network.trunk.delay", "type: sites"),
     ("sweep: { trunk.delay: [1ms, 9ms] }\n" + FABRIC, "sweep.network.trunk.delay", "type: sites"),
     (
