@@ -260,11 +260,15 @@ def test_the_key_is_that_of_the_entry_that_sets_the_rate() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("fault", ["freeze", "link-down"])
-def test_the_wait_for_the_end_of_a_fault_is_no_bottleneck(fault: str) -> None:
+@pytest.mark.parametrize(
+    "fault, keys",
+    # With the default sockets, half the delay moves a retransmission to just after the outage.
+    [("freeze", {}), ("link-down", {"mqtt.noDelay": True, "network.tcp.quickAck": False})],
+)
+def test_the_wait_for_the_end_of_a_fault_is_no_bottleneck(fault: str, keys: dict) -> None:
     faults = [{"type": fault, "node": "broker", "at": "3s", "until": "7s"}]
 
-    answer = il.run(sender(2, "50ms", 1, faults=faults), advice=True).answer
+    answer = il.run(sender(2, "50ms", 1, faults=faults, **keys), advice=True).answer
 
     # The messages wait in the window, but a wider one does not shorten the fault.
     assert answer.advice.key in (None, "network.link.delay")
