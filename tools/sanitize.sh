@@ -27,18 +27,18 @@ build_sanitized() { # build_sanitized TARGET...
 
 # Lets one fuzzer run from its seeds and what it found before.
 fuzz() { # fuzz NAME SECONDS
-    local name=$1 work=$sanitized/fuzz/$1 seeds options=() longest=4096
+    local name=$1 work=$sanitized/fuzz/$1 seeds options=() longest=4096 timeout=60
     local given=$root/test/fuzz/$name dictionary=$root/test/fuzz/${1%%-*}.dict
     mkdir -p "$work/found" "$work/seeds"
     case $name in
-    scenario) seeds=("$given-seeds" "$root/scenarios") ;;
+    scenario) seeds=("$given-seeds" "$root/scenarios") timeout=180 ;; # a shipped sweep can take 35 s
     file) seeds=("$given-seeds" "$root/profiles") longest=10000 ;;
     message) seeds=("$work/seeds" "$root/test/fabric") longest=70000 ;; # a block
     *) seeds=("$work/seeds") ;;
     esac
     [[ ! -f $given.seeds ]] || "$python" "$root/tools/fuzz_seeds.py" "$given.seeds" "$work/seeds" || return 1
     [[ ! -f $dictionary ]] || options=(-dict="$dictionary")
-    "$sanitized/bin/$name-fuzzer" -max_total_time="$2" -max_len="$longest" -timeout=60 -rss_limit_mb=1024 \
+    "$sanitized/bin/$name-fuzzer" -max_total_time="$2" -max_len="$longest" -timeout="$timeout" -rss_limit_mb=1024 \
         "${options[@]}" -artifact_prefix="$work/" -print_final_stats=1 "$work/found" "${seeds[@]}"
 }
 

@@ -143,5 +143,5 @@ measured:
   setup: Fabric 3.1.4 on a two-core VM
   note: 'All processes shared two cores. Repeats of a real run typically differed by 10 %. The compared runs were kept out of the fit. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: none.'
   source: doc/fabric-3-validation.rst
-  error: {of: held-out latency and throughput, values: 102, median: 0.074, within15: 0.716, largest: 0.707, ratios: [0.695, 1.707], quantities: [latency, throughput]}
+  error: {of: held-out latency and throughput, values: 102, median: 0.074, within15: 0.706, largest: 0.707, ratios: [0.695, 1.707], quantities: [latency, throughput]}
   range: {organizations: 2, peers: 2, orderers: [4, 7], channels: 1, ordering: [BFT, etcdraft], version: ['3.1'], stateDatabase: [LevelDB], privateData: [false], operations: [reads, writes], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.0262], tps: [0.45, 223], transactionsPerBlock: [1, 95.1], envelopeBytes: [4000, 4010]}

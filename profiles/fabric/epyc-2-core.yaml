@@ -142,8 +142,8 @@ measured:
   setup: Fabric 2.4.3 on two-core VMs
   note: 'All processes of a network shared two cores. Repeats of a real run often differed by more than 10 %. The compared runs were kept out of the fit. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: disk sync.'
   source: doc/fabric-validation.rst
-  error: {of: latency and throughput of writes and small reads, quantities: [latency, throughput], values: 135, median: 0.08, within15: 0.719, largest: 0.47}
+  error: {of: latency and throughput of writes and small reads, quantities: [latency, throughput], values: 135, median: 0.074, within15: 0.748, largest: 0.47}
   range: {organizations: 2, peers: 4, orderers: 3, channels: 1, ordering: [etcdraft], version: ['2.4'], stateDatabase: [LevelDB], privateData: [false], operations: [reads, writes], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.016], tps: [0.446, 116], transactionsPerBlock: [1.15, 100], envelopeBytes: [4860, 6790]}
   largeMachines:
-    error: {of: peak throughput on 19 to 24 cores, quantities: [throughput], values: 6, ratios: [0.8, 1.1]}
+    error: {of: peak throughput on 19 to 24 cores, quantities: [throughput], values: 6, ratios: [0.8, 1.13]}
     range: {organizations: [2, 4], peers: [2, 8], orderers: [1, 3], version: ['2.4', '2.5'], operations: [writes], sdk: [fabric-gateway, fabric-gateway-node], peerCores: [19, 24], sharedHost: [false], delay: [5.0e-05, 0.0002], tps: [2695, 3560], transactionsPerBlock: [50, 670], envelopeBytes: [3037, 5003]}

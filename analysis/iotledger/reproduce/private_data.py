@@ -251,7 +251,8 @@ def simulate_runs(runs: pd.DataFrame) -> dict[str, float]:
             "mtu": 65535,
             "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
         },
-        hosts={"testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}},
+        crypto={"profile": "epyc-go-1.19"},
+        hosts={"testbed": {"nodes": "*", "shared": True, "cores": 2}},
         results={"interval": "250ms"},
         workload={
             "clients": 2,

@@ -30,7 +30,9 @@ STORED_MESSAGES = (
 STATED_ERRORS = (
     (rb"ratios: \[0\.22, 1\.08\]", b"ratios: [0.21, 1.08]"),
     (rb"ratios: \[0\.64, 1\.09\]", b"ratios: [0.64, 1.1]"),
-    (rb"values: 135, median: 0\.08\b", b"values: 135, median: 0.078"),
+    (rb"median: 0\.074, within15: 0\.748", b"median: 0.078, within15: 0.719"),
+    (rb"median: 0\.074, within15: 0\.706", b"median: 0.074, within15: 0.716"),
+    (rb"values: 6, ratios: \[0\.8, 1\.13\]", b"values: 6, ratios: [0.8, 1.1]"),
 )
 
 
