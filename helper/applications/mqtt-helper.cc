@@ -115,7 +115,7 @@ MqttBrokerHelper::DoInstall(const NodeContainer& nodes)
         {
             broker->SetAttribute("Port", UintegerValue(equipment.GetUsualPort()));
         }
-        WireBroker(*broker, installation->environment);
+        WireBroker(*broker, installation->environment, installation->backlog);
         installation->assignStreams = [installation](int64_t stream) {
             const int64_t taken = installation->environment.crypto->AssignStreams(stream);
             const auto& backlog = installation->backlog;

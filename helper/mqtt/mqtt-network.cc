@@ -236,7 +236,7 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
         {
             m_brokerWatcher(*program, environment.name);
         }
-        WireBroker(*broker.program, environment);
+        WireBroker(*broker.program, environment, broker.backlog);
         environment.node->AddApplication(broker.program);
     }
     for (std::size_t index = 0; index < m_layout.bridges.size(); ++index)

@@ -48,9 +48,12 @@ AddTls(MqttNetwork::Environment& environment,
 }
 
 void
-WireBroker(MqttBroker& broker, const MqttNetwork::Environment& environment)
+WireBroker(MqttBroker& broker,
+           const MqttNetwork::Environment& environment,
+           Ptr<const ListenBacklog> backlog)
 {
     broker.SetTransport(environment.transport);
+    broker.SetAcceptCost(backlog ? backlog->GetAcceptCost() : Time());
     broker.SetStrand(environment.strand);
     if (environment.machine.disk)
     {

@@ -31,7 +31,10 @@ void AddTls(MqttNetwork::Environment& environment,
             const std::string& name,
             const std::string& server);
 
-void WireBroker(MqttBroker& broker, const MqttNetwork::Environment& environment);
+/// @param backlog below the transport of @p environment; null: none
+void WireBroker(MqttBroker& broker,
+                const MqttNetwork::Environment& environment,
+                Ptr<const ListenBacklog> backlog);
 
 /// @param remote address and port of its broker
 void WireClient(MqttClient& client,

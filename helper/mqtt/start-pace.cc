@@ -165,8 +165,8 @@ EstimateStartCosts(const ScenarioPoint& point, const HostPlacement& host)
     const Time read = profile.GetCost(CryptoOperation::SOCKET_READ, SMALL_PACKET, 0.5);
     const Time write = profile.GetCost(CryptoOperation::SOCKET_WRITE, SMALL_PACKET, 0.5);
     const Time ping = broker.GetPingCost() + read + write;
-    Time connection = point.GetTime("mqtt.acceptCost") + broker.GetConnectCost() + read + write +
-                      SUBSCRIBES * (ping + broker.GetSubscribeCost());
+    Time connection = std::max(point.GetTime("mqtt.acceptCost"), broker.GetConnectCost()) + read +
+                      write + SUBSCRIBES * (ping + broker.GetSubscribeCost());
     if (!point.GetEntries("mqtt.users").empty())
     {
         connection += point.GetTime("mqtt.passwordCost");

@@ -416,6 +416,12 @@ MqttBroker::SetCipherCost(CostFunction cipher)
 }
 
 void
+MqttBroker::SetAcceptCost(Time accept)
+{
+    m_costs.accept = accept;
+}
+
+void
 MqttBroker::SetProfile(std::shared_ptr<const MqttBrokerProfile> profile)
 {
     m_costs.profile = std::move(profile);

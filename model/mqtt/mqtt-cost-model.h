@@ -52,6 +52,7 @@ struct MqttCostModel
     std::function<Time(const SharedBytes& connect)> password{};
     /// Returns the part of a record's cost that the TLS transport charges. Null: there is no TLS.
     OfBytes cipher{};
+    Time accept{}; //!< the part of a connection's cost that a ListenBacklog charges
     /// The default profile with the four times above, which GetProfile reads when it is null.
     mutable std::shared_ptr<const MqttBrokerProfile> adjustedDefault{};
 

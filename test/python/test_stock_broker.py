@@ -118,6 +118,18 @@ def test_a_client_connects_across_a_round_trip_of_four_seconds(fidelity):
     assert set(rows["outcome"]) == {"ok"}
 
 
+@pytest.mark.parametrize("keys, more", [({}, 0), ({"mqtt.acceptCost": "1ms"}, 1e-3 - 86.687e-6)])
+def test_the_cost_of_a_connection_includes_its_accept(keys, more):
+    """The profile's 86.687 us were measured from the accept to the end."""
+    scenario = {"hosts.broker.cores": 1, "traffic": {"duration": "2s", "publishers": {"count": 19}}}
+
+    def measure(settings):
+        rows = il.run({**scenario, **settings}).resources
+        return rows.query("node == 'broker'").eval("cpu_util * measured_s").sum()
+
+    assert measure(keys) - measure({"mqtt.listenBacklog": 0}) == pytest.approx(20 * more, abs=1e-5)
+
+
 @pytest.fixture(scope="module", name="compared")
 def fixture_compared():
     return stock.compare(stock.RECORDED.read_text(encoding="utf-8"))

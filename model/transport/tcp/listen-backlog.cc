@@ -69,9 +69,9 @@ ListenBacklog::GetTypeId()
                           MakeUintegerAccessor(&ListenBacklog::m_size),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("AcceptCost",
-                          "CPU time to accept a connection from the listen backlog. The default "
-                          "was measured for mosquitto 2.0.11 on an AMD EPYC, with "
-                          "tools/record_storm.py.",
+                          "CPU time to accept a connection from the listen backlog. It is part "
+                          "of a broker's cost per connection. The default was measured for "
+                          "mosquitto 2.0.11 on an AMD EPYC, with tools/record_storm.py.",
                           TimeValue(MicroSeconds(23)),
                           MakeTimeAccessor(&ListenBacklog::m_acceptCost),
                           MakeTimeChecker(Time(0)))
@@ -114,6 +114,12 @@ ListenBacklog::AssignStreams(int64_t stream)
 {
     m_lateness->SetStream(stream);
     return 1;
+}
+
+Time
+ListenBacklog::GetAcceptCost() const
+{
+    return m_acceptCost;
 }
 
 Ptr<MessageChannel>

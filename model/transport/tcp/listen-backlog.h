@@ -33,6 +33,7 @@ namespace iotledger
  *     backlog->SetTransport(CreateObject<TcpTransport>());
  *     backlog->SetStrand(strand); // the server's
  *     broker->SetTransport(backlog);
+ *     broker->SetAcceptCost(backlog->GetAcceptCost());
  *
  * The server takes one connection at a time, as a task of its strand. So a busy server lets the
  * queue fill. It holds Size + 1 connections. While it is full, the kernel tells nobody and drops
@@ -63,6 +64,7 @@ class ListenBacklog : public Transport
     void SetTransport(Ptr<Transport> below);
     void SetStrand(Ptr<Strand> strand);    //!< of the server; it must be set before Listen
     int64_t AssignStreams(int64_t stream); //!< @return how many random streams it took
+    Time GetAcceptCost() const;            //!< @return what it charges the server per connection
 
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
