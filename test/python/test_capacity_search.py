@@ -518,3 +518,13 @@ def test_designs_of_each_kind_have_their_known_capacity(tmp_path):
 
     known = [design.written.capacity for design in designs]
     assert [measured.rate for measured in found] == pytest.approx(known, rel=0.1)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", [303, 305])
+def test_the_wait_of_a_short_checks_last_operations_does_not_lower_the_capacity(seed, tmp_path):
+    (design,) = [one for one in capacity_designs.draw(seed) if one.family.name == "keys-link"]
+
+    (found,) = capacity_search.measure(capacity.make_requests([design], tmp_path, None))
+
+    assert found.rate == pytest.approx(design.written.capacity, rel=0.1)

@@ -87,7 +87,7 @@ def add_parser(commands: Commands) -> None:
         help="for 'reproduce theory': the draws, each of which has run numbers and parameters of "
         "its own, and takes minutes (default: 101-102); for 'reproduce overload': the draws, of "
         "45 short runs each (default: 201-210); "
-        "for 'reproduce capacity': the draws, of 14 designs each (default: 301-305)",
+        "for 'reproduce capacity': the draws, of 14 designs each (default: 306-310)",
     )
     reproduce.add_argument(
         "--only",

@@ -161,7 +161,15 @@ class Trial:
     @property
     def keeps_up(self) -> bool:
         """Whether it shows no overload, and its successes took no longer than their arrivals."""
-        is_in_time = RESOLUTION * self.sustained * self.step.seconds > self.reading.succeeded
+        return self._keeps_up_within(RESOLUTION)
+
+    @property
+    def is_close(self) -> bool:
+        """Whether it fell behind so little that the wait of its last operations may explain it."""
+        return not self.keeps_up and self._keeps_up_within(RESOLUTION**2)
+
+    def _keeps_up_within(self, ratio: float) -> bool:
+        is_in_time = ratio * self.sustained * self.step.seconds > self.reading.succeeded
         return is_in_time and not self.reading.is_overloaded
 
     @property
@@ -214,13 +222,19 @@ class Search:
         """Accept an estimate whose check passes, or else find the highest rate that passes."""
         if not self.checks:
             return self._plan_check(CHECKED * estimate.rate)
+        last = self.checks[-1].step
+        longer = min(GROWTH * last.seconds, self.design.find_longest(last.rate))
+        is_repeat = any(check.step.rate == last.rate for check in self.checks[:-1])
+        if self.checks[-1].is_close and not is_repeat and longer > CHECK_LENGTH * last.seconds:
+            return _round(replace(last, seconds=longer))
+        checks = {check.step.rate: check for check in self.checks}.values()  # a repeat decides
         # Each check lies between the last one that passed and the last one that did not.
-        passed = [check for check in self.checks if check.keeps_up]
-        behind = [check for check in self.checks if not check.keeps_up]
+        passed = [check for check in checks if check.keeps_up]
+        behind = [check for check in checks if not check.keeps_up]
         if not behind:
             return estimate
         above = behind[-1]
-        is_over = len(self.checks) >= MOST_CHECKS
+        is_over = len(checks) >= MOST_CHECKS
         if not passed:
             if is_over:
                 return Peak(above, reason=UNSUSTAINED)

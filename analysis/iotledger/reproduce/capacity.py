@@ -24,7 +24,7 @@ from . import capacity_designs
 from .capacity_designs import Design
 from .known_capacities import Keys
 
-SEEDS = range(301, 306)
+SEEDS = range(306, 311)
 BELOW, ABOVE = 0.8, 1.3  # the loads of the long runs, as multiples of the measured capacity
 LONG_OPERATIONS, LONG_SECONDS = 1000, 30  # that a long run has at least
 CLOSE, FAR = 0.1, 0.2  # errors
