@@ -32,6 +32,7 @@ faults: [{ type: crash, node: subscriber1, at: 5s, duration: 5s }]
 answer: [loss]
 """
 BY_QOS = OUTAGE + "sweep: { mqtt.qos: [0, 1] }\n"
+ACK_FIRST = BY_QOS + "mqtt.ackFirst: true\n"  # as the clients of earlier releases were
 BY_HOST = """\
 network: { fidelity: message }
 keyVerification: { devices: 3, rounds: 1 }
@@ -362,22 +363,23 @@ def run_as_released(text, is_finished, knows_written=True):
 @pytest.mark.parametrize("is_finished, knows_written", [(True, True), (False, False)])
 @pytest.mark.long
 def test_such_a_sweep_resumes_with_its_own_command(is_finished, knows_written, quick):
-    run_as_released(BY_QOS, is_finished, knows_written)
+    run_as_released(ACK_FIRST, is_finished, knows_written)
 
-    plan = sweeps.make_plan(il.Scenario.parse(BY_QOS).core, "a", keep=True)
+    plan = sweeps.make_plan(il.Scenario.parse(ACK_FIRST).core, "a", keep=True)
 
     assert len(sweeps.begin(plan, replace=False)) == (0 if is_finished else 1)
 
 
 @pytest.mark.long
 def test_it_keeps_its_former_defaults_but_not_those_that_follow_a_swept_key(quick):
-    former = BY_QOS + "mqtt: { reconnectDelay: 0s }"  # a default of the first release
+    former = ACK_FIRST + "mqtt.reconnectDelay: 0s"  # a default of the first release
     run_as_released(former, is_finished=False, knows_written=False)
 
     with pytest.warns(UserWarning, match=r"original defaults \(mqtt.reconnectDelay: [^:]*$"):
-        plan = sweeps.make_plan(il.Scenario.parse(BY_QOS).core, "a", keep=True)
+        plan = sweeps.make_plan(il.Scenario.parse(ACK_FIRST).core, "a", keep=True)
 
-    assert [point.yaml for point in plan.points] == points_of(il.Scenario.parse(former))
+    expected = expand(il.Scenario.parse(former).core)
+    assert [point.yaml for point in plan.points] == [point.yaml for point in expected]
 
 
 @pytest.mark.parametrize("is_fixed_first", [True, False])

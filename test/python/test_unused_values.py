@@ -238,16 +238,17 @@ def test_a_value_that_is_edited_in_a_stored_scenario_is_warned_of():
 
 
 @pytest.mark.long
-def test_a_cost_that_a_program_computes_at_one_point_gets_no_warning(quick):
+def test_a_cost_that_a_program_computes_at_one_point_is_not_refused(quick):
     async def signer(node, operation):
         await node.compute({operation: 1})
 
-    result = il.sweep(
-        {
-            "crypto": {"operations": {"puf": "1ms", "extract": "2ms", "spare": "3ms"}},
-            "devices": {"duration": "2s", "signer": {"program": signer}},
-            "sweep": {"devices.signer.parameters.operation": ["puf", "extract"]},
-        }
-    )
+    with pytest.raises(il.ScenarioError) as raised:
+        il.sweep(
+            {
+                "crypto": {"operations": {"puf": "1ms", "extract": "2ms", "spare": "3ms"}},
+                "devices": {"duration": "2s", "signer": {"program": signer}},
+                "sweep": {"devices.signer.parameters.operation": ["puf", "extract"]},
+            }
+        )
 
-    assert {warning.key for warning in result.diagnostics} == {"crypto.operations.spare"}
+    assert {error.key for error in raised.value.diagnostics} == {"crypto.operations.spare"}
