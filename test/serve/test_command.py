@@ -283,6 +283,7 @@ def test_real_client_beside_many_simulated_devices(tmp_path, fidelity, devices):
     scenario = (
         f"network: {{ fidelity: {fidelity}, link: {{ delay: 10ms }} }}\n"
         f"traffic: {{ publishers: {{ count: {devices}, interval: 1s, payload: 100B, qos: 1 }} }}\n"
+        "mqtt: { listenBacklog: 0 }\n"  # or the start would outlast the test
     )
     with Served(tmp_path, scenario, "--mqtt", 0) as served:
         client = Client(served.port, "real")

@@ -1125,7 +1125,15 @@ FlowChannel::HandleEnd()
         }
         network.CountPackets(m_route.to, m_route.from, 1, HEADERS);
         const Steps way = network.GetLatency(m_route.from, m_route.to, HEADERS).GetTimeStep();
-        PlanEnd(other, DirectSimulator::GetSteps() + way, CloseReason::CLOSED);
+        Steps arrival = DirectSimulator::GetSteps() + way;
+        if (m_state == State::CONNECTED && m_waitingBytes > 0 && !m_noDelay && !m_closing)
+        {
+            m_noDelay = true; // what Nagle's rule has held goes with our own FIN
+            m_hasBacklog = false;
+            Push();
+            arrival = std::max(arrival, m_lastArrival);
+        }
+        PlanEnd(other, arrival, CloseReason::CLOSED);
     }
     End(CloseReason::CLOSED);
 }
