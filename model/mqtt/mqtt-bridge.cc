@@ -35,12 +35,11 @@ class BridgeClient : public MqttClient
   public:
     void Shutdown(const std::function<void()>& exited) override
     {
-        if (broker)
-        {
-            broker->Shutdown([] {}); // takes no time
-        }
-        Crash(); // mosquitto sends no DISCONNECT on its bridges
-        exited();
+        const auto exit = [this, exited] {
+            Crash(); // mosquitto sends no DISCONNECT on its bridges
+            exited();
+        };
+        broker ? broker->Shutdown(exit) : exit();
     }
 
     /// Stops the client with its bridge, even if its own start is still to come.

@@ -481,9 +481,18 @@ MqttBroker::Crash()
 void
 MqttBroker::Shutdown(const std::function<void()>& exited)
 {
-    const auto exit = [this, exited] {
+    m_exited.push_back(exited);
+    if (m_exited.size() > 1) // it is saving already
+    {
+        return;
+    }
+    const auto exit = [this] {
+        const auto waiting = std::exchange(m_exited, {});
         Exit(true);
-        exited();
+        for (const auto& notify : waiting)
+        {
+            notify();
+        }
     };
     if (!m_isStarted || m_hasCrashed)
     {
@@ -800,6 +809,7 @@ MqttBroker::Halt()
     m_saveEvent.Cancel();
     ++m_epoch;
     m_saving.reset();
+    m_exited.clear();
     m_dispatcher.SetPaused(false);
     m_sessions.CancelEvents();
     m_connections.ForEach([](const MqttConnection& connection) {

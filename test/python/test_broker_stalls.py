@@ -247,3 +247,16 @@ def test_stored_scenario_keeps_the_broker_of_its_release(mqtt, key, former):
         value = value[field]
 
     assert value == former
+
+
+def test_a_bridged_broker_stops_as_soon_as_it_has_saved():
+    scenario = {
+        "network.fidelity": "message",
+        "mqtt": {"bridgedBrokers": 1, "persistence": True},
+        "traffic": {"duration": "20s", "publishers": {"count": 2}},
+        "faults": [{"type": "stop", "node": "broker1", "at": "3s", "until": "18s"}],
+    }
+
+    times = il.run(scenario).events.query("node == 'broker1'").groupby("event")["time_s"].min()
+
+    assert 0 < times["stopped"] - times["stop"] < 0.1
