@@ -148,8 +148,8 @@ def test_each_message_takes_as_long_as_in_one_piece(quick, cut, settings):
     # Messages are later by the window in which all partitions learn that all are ready.
     later = got["sent_s"] - expected["sent_s"]
     # Each partition draws for itself how late a retransmission is, within a timer step of 4 ms.
-    step = 4e-3 if "mqtt.listenBacklog" in settings else 1e-3
-    assert later.max() - later.min() < 1e-6 and later.min() == pytest.approx(0.02, abs=step)
+    slack = 4e-3 if "mqtt.listenBacklog" in settings else 1e-3
+    assert later.max() - later.min() < 1e-6 and later.min() == pytest.approx(0.02, abs=slack)
     for column in ("latency_s", "to_broker_s", "in_broker_s", "to_subscriber_s"):
         assert np.abs(got[column] - expected[column]).quantile(0.9) < 1e-4, column
         assert got[column].mean() == pytest.approx(expected[column].mean(), rel=0.02), column

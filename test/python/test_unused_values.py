@@ -238,7 +238,7 @@ def test_a_value_that_is_edited_in_a_stored_scenario_is_warned_of():
 
 
 @pytest.mark.long
-def test_a_cost_that_a_program_computes_at_one_point_is_not_refused(quick):
+def test_only_a_cost_that_a_program_computes_at_no_point_is_refused(quick):
     async def signer(node, operation):
         await node.compute({operation: 1})
 

@@ -164,7 +164,7 @@ class Trial:
         return self._keeps_up_within(RESOLUTION)
 
     @property
-    def is_close(self) -> bool:
+    def is_slightly_late(self) -> bool:
         """Whether it fell behind so little that the wait of its last operations may explain it."""
         return not self.keeps_up and self._keeps_up_within(RESOLUTION**2)
 
@@ -222,11 +222,8 @@ class Search:
         """Accept an estimate whose check passes, or else find the highest rate that passes."""
         if not self.checks:
             return self._plan_check(CHECKED * estimate.rate)
-        last = self.checks[-1].step
-        longer = min(GROWTH * last.seconds, self.design.find_longest(last.rate))
-        is_repeat = any(check.step.rate == last.rate for check in self.checks[:-1])
-        if self.checks[-1].is_close and not is_repeat and longer > CHECK_LENGTH * last.seconds:
-            return _round(replace(last, seconds=longer))
+        if repeat := self._plan_repeat():
+            return repeat
         checks = {check.step.rate: check for check in self.checks}.values()  # a repeat decides
         # Each check lies between the last one that passed and the last one that did not.
         passed = [check for check in checks if check.keeps_up]
@@ -244,6 +241,16 @@ class Search:
         if is_over or gap <= RESOLUTION:
             return Peak(max(passed, key=lambda check: check.sustained))
         return self._plan_check(math.sqrt(gap) * passed[-1].step.rate)
+
+    def _plan_repeat(self) -> Step | None:
+        """Lengthen the last check once, if it was slightly late and may be much longer."""
+        *earlier, last = self.checks
+        step = last.step
+        if not last.is_slightly_late or any(check.step.rate == step.rate for check in earlier):
+            return None
+        seconds = min(GROWTH * step.seconds, self.design.find_longest(step.rate))
+        is_much_longer = seconds > CHECK_LENGTH * step.seconds
+        return _round(replace(step, seconds=seconds)) if is_much_longer else None
 
     def _plan_check(self, rate: float) -> Step:
         seconds = max(self._find_length(rate), self.design.find_shortest(rate, CHECK_LENGTH))

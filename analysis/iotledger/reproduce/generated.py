@@ -21,7 +21,7 @@ from .._results.merge import write_text
 from . import both_levels
 from .fidelity import LATENCY_PERCENT, read_latencies
 
-SEED = 101  # the models were developed with lower seeds, and corrected for one scenario of this
+SEED = 101  # the models were developed with lower seeds, and with one scenario of this seed
 COUNT = 100
 FAR_PERCENT = 20.0
 RATES = (1, 2, 5, 10, 20, 50, 100, 1000)  # [Mbps]

@@ -1129,7 +1129,7 @@ FlowChannel::HandleEnd()
         if (m_state == State::CONNECTED && m_waitingBytes > 0 && !m_noDelay && !m_closing)
         {
             m_noDelay = true; // what Nagle's rule has held goes with our own FIN
-            m_hasBacklog = false;
+            m_hasBacklog = false; // the program must not be asked for more
             Push();
             arrival = std::max(arrival, m_lastArrival);
         }
