@@ -42,6 +42,13 @@ class BridgeClient : public MqttClient
         broker ? broker->Shutdown(exit) : exit();
     }
 
+    /// mosquitto loads its database before it starts its bridges (src/mosquitto.c, main).
+    void Restart() override
+    {
+        const auto restart = [this] { MqttClient::Restart(); };
+        broker ? broker->WhenLoaded(restart) : restart();
+    }
+
     /// Stops the client with its bridge, even if its own start is still to come.
     void StopApplication() override
     {

@@ -558,6 +558,12 @@ MqttBroker::Restart()
     }
 }
 
+void
+MqttBroker::WhenLoaded(std::function<void()> task)
+{
+    m_loaded ? m_loaded->push_back(std::move(task)) : task();
+}
+
 uint32_t
 MqttBroker::GetSessions() const
 {
@@ -766,10 +772,16 @@ MqttBroker::Launch()
         return;
     }
     m_dispatcher.SetPaused(true);
+    m_loaded.emplace();
     const auto listen = WhileCurrent([this] {
         Listen();
         m_dispatcher.SetPaused(false);
         m_dispatcher.Pump();
+        const auto tasks = std::exchange(m_loaded, std::nullopt);
+        for (const auto& task : *tasks)
+        {
+            task();
+        }
     });
     m_disk->Read(m_database.GetSize(), WhileCurrent([this, listen] {
         m_strand->Submit(m_database.GetLoadCost(), listen);
@@ -809,6 +821,7 @@ MqttBroker::Halt()
     m_saveEvent.Cancel();
     ++m_epoch;
     m_saving.reset();
+    m_loaded.reset();
     m_exited.clear();
     m_dispatcher.SetPaused(false);
     m_sessions.CancelEvents();
