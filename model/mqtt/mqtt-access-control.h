@@ -66,6 +66,9 @@ class MqttAccessControl : public Object
                  const std::string& userName,
                  const std::string& topic) const;
 
+    /// @return whether the patterns alone let a client without a user name read @p topic.
+    bool MayReadByPattern(const std::string& clientId, const std::string& topic) const;
+
   private:
     struct Rule
     {
@@ -77,6 +80,10 @@ class MqttAccessControl : public Object
              const std::string& clientId,
              const std::string& userName,
              const std::string& topic) const;
+    bool MayByPattern(Access wanted,
+                      const std::string& clientId,
+                      const std::string& userName,
+                      const std::string& topic) const;
     static std::optional<bool> Judge(const Rule& rule,
                                      const std::string& filter,
                                      Access wanted,

@@ -358,7 +358,7 @@ MqttBridgeSession::HandleOffered(const MqttDelivery& delivery, MqttOutbox::Verdi
     {
         m_bridge.NoteExported(delivery.message->publish.topic, *exported);
     }
-    if (verdict == MqttOutbox::Verdict::QUEUED)
+    if (verdict == MqttOutbox::Verdict::QUEUED || verdict == MqttOutbox::Verdict::ADMITTED)
     {
         m_queued();
     }

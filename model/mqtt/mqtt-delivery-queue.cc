@@ -383,9 +383,12 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
         session.bridge->HandleOffered(delivery, verdict);
     }
     fanOut.accepted += verdict == Verdict::MISSED ? 0 : 1;
-    if (session.outbox.GetQueueLength() > queued)
+    if (verdict == Verdict::QUEUED)
     {
         m_sessions.NoteChange();
+    }
+    if (session.outbox.GetQueueLength() > queued)
+    {
         CountHeldBack(session, connection ? 1 : 0);
     }
     else if (verdict == Verdict::SEND && delivery.qos > 0)

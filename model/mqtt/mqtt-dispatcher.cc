@@ -298,8 +298,13 @@ MqttDispatcher::MayRead(const MqttSession& session, const std::string& topic) co
     const bool hasRules =
         !limits.options.perListenerSettings || !limits.release.deviates || session.hasListener;
     const auto& access = m_broker.access;
-    if (session.bridge ||
-        (hasRules && (!access || access->MayRead(session.clientId, session.userName, topic))))
+    const auto isAllowed = [&] {
+        // src/mosquitto.c, main: of the restored sessions, only those with a user get their rules.
+        return limits.release.deviates && session.isRestored && session.userName.empty()
+                   ? access->MayReadByPattern(session.clientId, topic)
+                   : access->MayRead(session.clientId, session.userName, topic);
+    };
+    if (session.bridge || (hasRules && (!access || isAllowed())))
     {
         return true;
     }

@@ -174,7 +174,7 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
     {
         UseQuota();
     }
-    auto verdict = Verdict::QUEUED;
+    auto verdict = flies ? Verdict::ADMITTED : Verdict::QUEUED;
     InFlight message{delivery, false};
     if (!flies)
     {

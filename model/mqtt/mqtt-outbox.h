@@ -63,10 +63,11 @@ class MqttOutbox
 
     enum class Verdict
     {
-        SEND,    //!< now; its packet id is set
-        QUEUED,  //!< later
-        DROPPED, //!< the queue, or at QoS 0 that of the client's socket, is full
-        MISSED,  //!< the client is away, and such messages are not queued
+        SEND,     //!< now; its packet id is set
+        ADMITTED, //!< later, although it fits into the window
+        QUEUED,   //!< later, as it does not
+        DROPPED,  //!< the queue, or at QoS 0 that of the client's socket, is full
+        MISSED,   //!< the client is away, and such messages are not queued
     };
 
     void SetLimits(const Limits& limits);

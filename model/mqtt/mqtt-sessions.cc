@@ -69,6 +69,7 @@ MqttSessions::Open(const MqttConnect& connect, const MqttServerLimits& limits, b
     CancelEventsOf(*session); // [MQTT-3.1.3-9]
     session->isResumed = false;
     session->hasListener = true;
+    session->isRestored = false;
     session->isCleanStart = connect.cleanStart;
     session->isV5 = connect.protocolLevel == static_cast<uint8_t>(MqttVersion::V5_0);
     session->userName = connect.userName.value_or("");
@@ -128,6 +129,7 @@ MqttSessions::Restore(const MqttSession& saved)
     session.incoming = saved.incoming;
     session.bridge = saved.bridge;
     session.hasListener = m_limits.options.perListenerSettings && saved.hasListener;
+    session.isRestored = true;
     if (!m_limits.release.HasFaultBefore(MosquittoRelease::EXPIRES_RESTORED))
     {
         Leave(session);

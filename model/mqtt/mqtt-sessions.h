@@ -66,6 +66,7 @@ struct MqttSession
     bool isReceiver{false}; //!< see MqttSessions::NoteReceiver
     MqttBridgeSession* bridge{nullptr}; //!< of the server's own bridge; null: it is a client's
     bool hasListener{true}; //!< whether mosquitto would still know its listener
+    bool isRestored{false}; //!< from the database, and its client has not connected since
     Seldom<std::optional<TokenBucket>> offlineDeliveries{}; //!< see MqttServerLimits
 };
 
