@@ -6,6 +6,7 @@
 
 #include "draw-recorder.h"
 
+#include "ns3/mqtt-packet.h"
 #include "ns3/network-description.h"
 #include "ns3/node-plan.h"
 #include "ns3/object.h"

@@ -461,4 +461,5 @@ def test_calibrate_extends_a_profile(tmp_path):
     measured = {name for name, row in after.items() if row != before.get(name)}
     assert len(measured) == 15
     assert all(name.startswith("ml-") and after[name]["samples"] >= 3 for name in measured)
-    assert len(shake({**tls("ml-kem-1024", "ml-dsa-87"), "crypto.profile": str(new)})) == 1
+    on_board = {**tls("ml-kem-1024", "ml-dsa-87"), "hosts.publisher.profile": str(new)}
+    assert len(shake(on_board)) == 1
