@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <sstream>
 
 namespace ns3
@@ -320,6 +321,7 @@ RelieveOrRefuse(const Scenario& scenario,
     RelievedKey relieved{key, How::CHANGE, {}};
     std::set<How> hows;
     std::set<KeyPath> maps;
+    std::map<std::string, KeyPath> paths; // of the changes, by their keys
     for (const auto& place : FindRelievablePlaces(places, key))
     {
         const auto* row = ScenarioSchema::Find(ToSchemaName(place.key));
@@ -339,6 +341,7 @@ RelieveOrRefuse(const Scenario& scenario,
         {
             const auto text = value.IsScalar() ? value.text : WriteYamlLine(value);
             relieved.changes.push_back({SpellWithPositions(place.steps), text, after->text});
+            paths[relieved.changes.back().key] = place.steps;
             hows.insert(after->how);
             maps.insert(around);
         }
@@ -352,6 +355,15 @@ RelieveOrRefuse(const Scenario& scenario,
         relieved.how = hows.count(How::DOUBLE) > 0 ? How::DOUBLE : How::HALVE;
     }
     const auto after = TryChanges(scenario, relieved.changes);
+    // A key may accept more than is used, as a host's TCP buffer does.
+    std::erase_if(relieved.changes, [&](const KeyChange& change) {
+        const auto* used = FindValueAt(after, paths.at(change.key));
+        return used && used->IsScalar() && used->text == change.before;
+    });
+    if (relieved.changes.empty())
+    {
+        return std::nullopt;
+    }
     for (const auto& map : maps)
     {
         KeepRemovedFields(before, after, map, relieved.changes);

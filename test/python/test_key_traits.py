@@ -313,3 +313,10 @@ def test_best_is_neither_swept_nor_inherited(tmp_path):
 def _number(text):
     quantity = _core.quantity(text)
     return quantity.number * quantity.unit.factor
+
+
+def test_a_buffer_is_not_relieved_beyond_the_size_that_is_used():
+    key = "hosts.broker.tcp.receiveBuffer"
+
+    assert relieve(f"traffic.publishers.count: 1\n{key}: 512MB", key)
+    assert not relieve(f"traffic.publishers.count: 1\n{key}: 1GB", key)
